@@ -22,11 +22,7 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     let mut input = read::top(&args.reading, &args.rules, git)?;
     read::complete(&mut input, &args.reading, &args.rules, args.before.as_deref())?;
     saved_state::read(&mut input, &args.state)?;
-    if args.no_baseline {
-        baseline::skip(&mut input, args.baseline.as_deref());
-    } else {
-        baseline::apply(&mut input, args.baseline.as_deref())?;
-    }
+    baseline::choose(&mut input, args.baseline.as_deref(), args.no_baseline)?;
     input.settings.detail = Detail::Names;
     input.settings.is_for_plan = true;
     let progress = Progress::start(&input.reads, false);

@@ -39,11 +39,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     let mut input = read::top(&args.reading, &args.rules, git)?;
     read::complete(&mut input, &args.reading, &args.rules, args.before.as_deref())?;
     saved_state::read(&mut input, &args.state)?;
-    if args.no_baseline {
-        baseline::skip(&mut input, args.baseline.as_deref());
-    } else {
-        baseline::apply(&mut input, args.baseline.as_deref())?;
-    }
+    baseline::choose(&mut input, args.baseline.as_deref(), args.no_baseline)?;
     let formats = args.output.iter().map(|(format, _)| *format).chain([args.format]);
     input.settings.detail = formats.map(detail).fold(Detail::Names, Detail::max);
     input.fix_use = fix_use(args, &input);
@@ -280,7 +276,7 @@ pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
         note(&output::not_checked(report, &for_standard_error(Color::Never)));
         return Outcome::NothingFound;
     }
-    let is_yaml = |root: &String| root.ends_with(".yml") || root.ends_with(".yaml");
+    let is_yaml = |root: &String| reading::by_name::is_yaml(root);
     let why = match report.files.as_slice() {
         _ if place == "changes" || place == "state" => {
             let command = input.invocation.with_paths(&[]).command(&[&place]);

@@ -38,10 +38,14 @@ pub(crate) fn apply(input: &mut Input, named: Option<&str>) -> Result<(), Failur
     Ok(())
 }
 
-/// Leaves out nothing. A command in the advice still updates the baseline that is there.
-pub(crate) fn skip(input: &mut Input, named: Option<&str>) {
+/// Applies the baseline, unless it `is_skipped` with `--no-baseline`. A command in the advice then still updates the baseline that is there.
+pub(crate) fn choose(input: &mut Input, named: Option<&str>, is_skipped: bool) -> Result<(), Failure> {
+    if !is_skipped {
+        return apply(input, named);
+    }
     input.invocation.add(Purpose::Rules, "--baseline", named);
     input.invocation.has_baseline = named.is_some() || input.baseline_file.is_some();
+    Ok(())
 }
 
 /// The way out if findings may only be reported because their files have moved.

@@ -8,6 +8,7 @@ use engine::cluster::inputs::{Content, File};
 use reading::sort::Order as _;
 use reading::source::{Sources, Span, path};
 use reading::text::Text;
+use reading::words::contains_any;
 use reading::{comment_signs, comments};
 
 /// The kinds of files whose comments are known. In any other, such as one with a password, each byte counts.
@@ -139,11 +140,7 @@ impl<'d> Document<'d> {
         let named = path::file_name(self.name).rsplit('.').find(|part| WITH_COMMENTS.contains(part));
         match named {
             // Pods often have a checksum of all that such a template prints.
-            _ if text.contains("{{")
-                && ["kind: ConfigMap", "kind: Secret"].iter().any(|kind| text.contains(kind)) =>
-            {
-                None
-            }
+            _ if text.contains("{{") && contains_any(text, &["kind: ConfigMap", "kind: Secret"]) => None,
             // For Kustomize, Docker and systemd, only a whole line is a comment.
             Some("env") => Some("properties"),
             None if text.starts_with("#!") || text.contains("_OPTS=") => Some("sh"),

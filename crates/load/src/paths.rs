@@ -178,7 +178,7 @@ fn mounted(files: &dyn Files, model: &Model) -> Vec<String> {
 
 /// True for the path of a file that someone writes by hand; keys and similar files are generated on the host.
 fn is_configuration(target: &str) -> bool {
-    by_name::HANDWRITTEN.iter().any(|e| target.ends_with(e))
+    ends_with_any(target, &by_name::HANDWRITTEN)
 }
 
 struct Looker<'f> {

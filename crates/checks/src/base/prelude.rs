@@ -33,3 +33,4 @@ pub(crate) use reading::hash::{HashMap, HashSet};
 pub(crate) use reading::sort::{Groups, Order as _, distinct};
 pub(crate) use reading::source::{FileId, Span, path};
 pub(crate) use reading::text::{HOLE, Holes, Slice, Text};
+pub(crate) use reading::words::{contains_any, ends_with_any, starts_with_any};

@@ -24,6 +24,6 @@ pub(crate) fn silence(found: &mut Sink, model: &Model, sources: &Sources) {
 /// `NODE_IP` is one, too, once a script replaces it. A variable of the image or a protocol is not.
 fn is_placeholder(word: &str) -> bool {
     let is_constant = word.contains('_') && word.chars().all(|c| c.is_ascii_uppercase() || c == '_');
-    let is_kafkas = ["KAFKA_", "SASL_"].iter().any(|start| word.starts_with(start));
+    let is_kafkas = starts_with_any(word, &["KAFKA_", "SASL_"]);
     placeholder::is_in(word) || (is_constant && word.len() > 1 && !is_kafkas)
 }

@@ -2,6 +2,7 @@
 
 use super::Scheme;
 use reading::by_name;
+use reading::words::starts_with_any;
 
 /// A library.
 #[derive(Debug, PartialEq, Eq)]
@@ -142,7 +143,7 @@ pub fn find<'t>(
 /// Is the text before `start` on its line no comment?
 pub fn is_line(text: &str, start: usize) -> bool {
     let before = text.get(..start).unwrap_or("").rsplit('\n').next().unwrap_or("").trim_start();
-    !["#", "//", "/*", "*"].iter().any(|sign| before.starts_with(sign))
+    !starts_with_any(before, &["#", "//", "/*", "*"])
 }
 
 /// The place of a release such as `1.4.7`; `None` for a range, a variable or nothing.
@@ -281,16 +282,14 @@ fn is_given_value(code: &str, start: usize, key: &str) -> bool {
     if let Some(rest) = after.strip_prefix(']').map(str::trim_start) {
         return rest.starts_with('=') && !rest.starts_with("==");
     }
-    if before.ends_with("==")
-        || [")", "==", "!=", "in ", "not in "].iter().any(|sign| after.starts_with(sign))
-    {
+    if before.ends_with("==") || starts_with_any(after, &[")", "==", "!=", "in ", "not in "]) {
         return false;
     }
 
     let Some(call) = before.strip_suffix('(') else { return true };
     let function = call.rsplit(|c: char| !c.is_alphanumeric()).next().unwrap_or_default().to_lowercase();
     let is_setter = after.trim_start_matches([',', ' ']).starts_with("value)");
-    !is_setter && !READERS.iter().any(|reader| function.starts_with(reader))
+    !is_setter && !starts_with_any(&function, &READERS)
 }
 
 /// Does this code use librdkafka? It then often passes on all settings of a file.

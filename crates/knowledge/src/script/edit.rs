@@ -6,6 +6,7 @@ use super::wrapper::program;
 use super::{Command, Disk, Input, Script, before_pipe, programs, starts_server};
 use reading::source::{Span, path};
 use reading::text::{HOLE, Text};
+use reading::words::ends_with_any;
 
 /// A file that a command writes or changes.
 #[derive(Debug, Clone)]
@@ -142,9 +143,7 @@ impl Script {
         for command in self.commands.iter().filter(|command| command.program() == "sed") {
             let sed = Sed::new(&command.arguments());
             // A manifest goes on to kubectl through a pipe.
-            let counts = |file: &&&Text| {
-                sed.in_place || [".yaml", ".yml"].iter().any(|end| file.as_str().ends_with(end))
-            };
+            let counts = |file: &&&Text| sed.in_place || ends_with_any(file.as_str(), &[".yaml", ".yml"]);
             let Some(file) = sed.files.last().filter(counts) else { continue };
             found.extend(
                 sed.scripts.iter().flat_map(|script| sed::replaced(script)).map(|pattern| (*file, pattern)),

@@ -7,6 +7,7 @@ use super::{Command, Output, programs, starts_server};
 use reading::by_name;
 use reading::source::path;
 use reading::text::{HOLE, Text};
+use reading::words::{ends_with_any, starts_with_any};
 
 pub(super) enum Effect<'c> {
     /// What the command prints goes to a file: `>`, `>>`, `tee`.
@@ -219,10 +220,6 @@ fn is_file(target: &Text) -> bool {
 }
 
 fn only_has_variables(file: &str) -> bool {
-    ["env", "profile", "bashrc", "os-release", "bash-config"]
-        .iter()
-        .any(|end| by_name::without_sh(file).ends_with(end))
-        || ["/etc/default/", "/etc/sysconfig/", "/etc/profile.d/"]
-            .iter()
-            .any(|folder| file.starts_with(folder))
+    ends_with_any(by_name::without_sh(file), &["env", "profile", "bashrc", "os-release", "bash-config"])
+        || starts_with_any(file, &["/etc/default/", "/etc/sysconfig/", "/etc/profile.d/"])
 }

@@ -15,7 +15,6 @@ use model::inferred::Inferred;
 use reading::compose::Problem;
 use reading::properties;
 use reading::source::role_of;
-use reading::words::contains_any;
 
 /// Prose, logs and data.
 const NOT_DEPLOYED: [&str; 14] = [

@@ -4,7 +4,6 @@ use crate::shared::prelude::*;
 use model::Platform;
 use model::file_note::FileNote;
 use model::inferred::{Inferred, Obstacle, Overlooked};
-use reading::words::starts_with_any;
 
 const TOOL: &str = "kafka-storage";
 

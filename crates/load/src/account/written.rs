@@ -6,7 +6,6 @@ use crate::shared::identity::{Key, addresses};
 use crate::shared::prelude::*;
 use crate::shared::signs;
 use reading::text::HOLE;
-use reading::words::contains_any;
 
 /// A text without any of these sets neither roles nor voters. `kafka_process_roles` is only a variable for a template.
 pub(super) const SIGNS: [&str; 4] =

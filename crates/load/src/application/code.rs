@@ -126,7 +126,7 @@ pub(super) fn on_host(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
     for name in about_kafka(reader, files) {
         let Some(text) = read(reader, &name).filter(|text| speaks_of_kafka(text.as_str())) else { continue };
         // It hands the address to a tool in a container.
-        if ["--bootstrap-server", "--broker-list"].iter().any(|option| text.as_str().contains(option))
+        if contains_any(text.as_str(), &["--bootstrap-server", "--broker-list"])
             && has_word(text.as_str(), "exec")
         {
             continue;

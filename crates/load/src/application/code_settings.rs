@@ -49,7 +49,7 @@ pub(super) struct CodeSettings {
 pub(super) fn may_be_in(code: &str) -> bool {
     const PARTS: [&str; 8] = ["tls", "protocol", "sasl", "ssl", "session", "size", "compression", "kafkajs"];
     let lower = code.to_ascii_lowercase();
-    crate::shared::code_search::speaks_of_kafka(&lower) && PARTS.iter().any(|part| lower.contains(part))
+    crate::shared::code_search::speaks_of_kafka(&lower) && contains_any(&lower, &PARTS)
 }
 
 /// The settings in `text`, which has no comments.
@@ -100,7 +100,7 @@ pub(super) fn find(text: &Text) -> CodeSettings {
 pub(super) fn merges(text: &str) -> bool {
     const SIGNS: [&str; 9] =
         [".update(", ".load(", "putall(", ", **", "(**", "{**", ", ...", "{ ...", "{..."];
-    SIGNS.iter().any(|sign| text.contains(sign))
+    contains_any(text, &SIGNS)
 }
 
 /// Libraries without a key for the protocol: kafkajs, and sarama with its switch.
@@ -280,7 +280,7 @@ impl Tokens<'_> {
             let text = line.trim_start_matches(|c: char| c.is_whitespace() || c == '}');
             let word = text.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default();
             let is_main = text.contains("__name__") || text.contains("err :=") || text.contains("err =");
-            if STARTS.contains(&word) && !is_main || [" ? ", "&& ", "|| "].iter().any(|s| text.contains(s)) {
+            if STARTS.contains(&word) && !is_main || contains_any(text, &[" ? ", "&& ", "|| "]) {
                 return true;
             }
             if inner == 0 {

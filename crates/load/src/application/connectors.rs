@@ -71,9 +71,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
         // In another folder, it may be for a worker elsewhere, and only the usual names count.
         let Some(deployment) = model.deployment_of(worker) else { continue };
         let is_linked = || {
-            path::upwards(name)
-                .take(3)
-                .any(|f| ["connect", "debezium"].iter().any(|word| path::file_name(f).contains(word)))
+            path::upwards(name).take(3).any(|f| contains_any(path::file_name(f), &["connect", "debezium"]))
         };
         if !path::is_below(name, &deployment.folder) && !is_linked() {
             continue;

@@ -77,7 +77,7 @@ fn old_protocol(reader: &Reader<'_>, client: &Client) -> Option<Span> {
         .ok()
     });
     let counts = |file: &FileId| {
-        [".py", ".go"].iter().any(|end| reader.sources.name(*file).ends_with(end))
+        ends_with_any(reader.sources.name(*file), &[".py", ".go"])
             && reader.mentions(*file, &["api_version", "sarama.V0_"])
     };
     let mut files = client.bootstrap.iter().map(|(_, servers)| servers.file()).filter(counts);
@@ -152,9 +152,6 @@ fn tries_again(reader: &mut Reader<'_>, folder: &str) -> bool {
 
 /// `producer = make()`, outside of any function.
 fn connects_on_import(line: &str) -> bool {
-    let is_outside =
-        ![" ", "\t", "def ", "async ", "class ", "@"].iter().any(|start| line.starts_with(start));
-    is_outside
-        && line.contains('(')
-        && ["Kafka", "producer =", "consumer ="].iter().any(|word| line.contains(word))
+    let is_outside = !starts_with_any(line, &[" ", "\t", "def ", "async ", "class ", "@"]);
+    is_outside && line.contains('(') && contains_any(line, &["Kafka", "producer =", "consumer ="])
 }

@@ -359,9 +359,9 @@ fn speaks(text: &str) -> bool {
         ["ssl", "tls", "security.protocol", "security_protocol", "securityprotocol"];
     let text = text.to_ascii_lowercase();
     // The login of brokers, and scripts that make certificates.
-    if ["kafkaserver", "keytool", "openssl"].iter().any(|word| text.contains(word)) {
+    if contains_any(&text, &["kafkaserver", "keytool", "openssl"]) {
         return false;
     }
-    let is_about_login = || WITH_KAFKA.iter().any(|word| text.contains(word)) || code_settings::merges(&text);
+    let is_about_login = || contains_any(&text, &WITH_KAFKA) || code_settings::merges(&text);
     speaks_anywhere(&text) || text.contains("kafka") && is_about_login()
 }

@@ -236,20 +236,20 @@ fn is_of_node(model: &Model, at: ProcessRef, address: &Text) -> bool {
 fn speaks_of_kafka(name: &str) -> bool {
     let name = name.to_ascii_uppercase();
     (name.contains("KAFKA") || name.contains("BROKER") || is_only_for_brokers(&name))
-        && !FOR_OTHERS.iter().any(|other| name.contains(other))
+        && !contains_any(&name, &FOR_OTHERS)
 }
 
 /// Does this name or word suggest that the address of a controller is meant?
 fn speaks_of_controllers(name: &str) -> bool {
     let name = name.to_ascii_uppercase();
-    ["CONTROLLER", "CTRL", "KRAFT", "QUORUM", "VOTER"].iter().any(|word| name.contains(word))
+    contains_any(&name, &["CONTROLLER", "CTRL", "KRAFT", "QUORUM", "VOTER"])
 }
 
 /// Is this the name of a setting for a queue or similar?
 fn is_for_messages(name: &str) -> bool {
     const LIKE_KAFKA: [&str; 8] = ["BOOTSTRAP", "BUS", "EVENT", "MESSAG", "MQ", "QUEUE", "STREAM", "TOPIC"];
     let name = name.to_ascii_uppercase();
-    LIKE_KAFKA.iter().any(|word| name.contains(word)) && !name.contains("UPSTREAM")
+    contains_any(&name, &LIKE_KAFKA) && !name.contains("UPSTREAM")
 }
 
 /// Does a variable for a queue or similar have nothing but an address, in a service that depends on a broker and does not publish this
@@ -287,7 +287,7 @@ fn in_environment(deployment: &Deployment, process: &Process) -> Named {
     for variable in &process.environment {
         let Some(value) = variable.value.as_ref().filter(|v| v.as_str().contains(':')) else { continue };
         let name = variable.name.as_str().to_ascii_uppercase();
-        if OTHER.iter().any(|other| name.contains(other)) {
+        if contains_any(&name, &OTHER) {
             continue;
         }
         let mut found = addresses_in_content(comments::ANY_FORMAT, value).peekable();
@@ -400,7 +400,7 @@ fn may_override_files(process: &Process) -> bool {
 
 /// Does the name of a variable suggest that it has the brokers' address?
 fn is_for_brokers(name: &str) -> bool {
-    speaks_of_kafka(name) && ["SERVER", "SERVERS", "BROKER", "BROKERS"].iter().any(|end| name.ends_with(end))
+    speaks_of_kafka(name) && ends_with_any(name, &["SERVER", "SERVERS", "BROKER", "BROKERS"])
 }
 
 /// Can a variable or option with this name hardly have anything else: `KAFKA_ADDR`, `--kafka.server=…`?

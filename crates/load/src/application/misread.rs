@@ -213,11 +213,8 @@ fn is_set(process: &Process, name: &str) -> bool {
 fn has_servers(name: &str) -> bool {
     const ENDS: [&str; 10] =
         ["SERVERS", "SERVER", "BROKERS", "BROKER", "URL", "URI", "HOST", "HOSTS", "ADDR", "ADDRESS"];
-    let is_kafkas = ["KAFKA", "BROKER", "BOOTSTRAP"].iter().any(|word| name.contains(word));
-    is_kafkas
-        && ENDS.iter().any(|end| name.ends_with(end))
-        && !name.contains("REGISTRY")
-        && !name.contains("CONNECT")
+    let is_kafkas = contains_any(name, &["KAFKA", "BROKER", "BOOTSTRAP"]);
+    is_kafkas && ends_with_any(name, &ENDS) && !name.contains("REGISTRY") && !name.contains("CONNECT")
 }
 
 /// The names of the variables that code reads.

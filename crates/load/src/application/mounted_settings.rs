@@ -76,7 +76,7 @@ pub(super) fn in_files(
 /// The addresses in the `config.yaml` or similar file that its image gets, if nothing may replace that file.
 pub(super) fn in_build(reader: &mut Reader<'_>, process: &Process) -> Vec<(Text, Text)> {
     let names_other = |text: &Text| text.as_str().to_ascii_lowercase().contains("conf");
-    let chooses = |variable: &str| ["ENV", "PROFILE", "STAGE"].iter().any(|word| variable.contains(word));
+    let chooses = |variable: &str| contains_any(variable, &["ENV", "PROFILE", "STAGE"]);
     let Some(build) = &process.build else { return Vec::new() };
     let may_use_other_file = process.environment_incomplete.is_some()
         || process.has_command()
@@ -111,7 +111,7 @@ pub(super) fn producer_limit(code: &Text) -> Option<Setting> {
     // The limit may then be for a consumer, for a pod that is read elsewhere, or for messages before they are compressed.
     const UNCLEAR: [&str; 5] = ["group.id", "consumer", "fetch.", "apiVersion", "compression"];
     let content = code.as_str();
-    if !content.contains("bootstrap.servers") || UNCLEAR.iter().any(|word| content.contains(word)) {
+    if !content.contains("bootstrap.servers") || contains_any(content, &UNCLEAR) {
         return None;
     }
     let mut found = KEYS.into_iter().flat_map(|key| content.match_indices(key));
@@ -148,14 +148,12 @@ fn is_named(process: &Process, file: &str) -> bool {
 fn has_settings(target: &str) -> bool {
     target.ends_with("/etc")
         || path::file_name(target).starts_with('.')
-        || ["/etc/", "conf", "setting", "pipeline"].iter().any(|part| target.contains(part))
+        || contains_any(target, &["/etc/", "conf", "setting", "pipeline"])
 }
 
 /// The addresses in a server's own file are those at which it answers.
 fn is_of_server(content: &str) -> bool {
-    content
-        .lines()
-        .any(|line| ["process.roles", "advertised.listeners"].iter().any(|key| line.starts_with(key)))
+    content.lines().any(|line| starts_with_any(line, &["process.roles", "advertised.listeners"]))
 }
 
 /// The addresses in a file. `localhost` only counts if the file is also about Kafka.
@@ -163,7 +161,7 @@ fn in_file(reader: &mut Reader<'_>, name: &str, target: &Text) -> Vec<(Text, Tex
     let code = reader.code_at(name).filter(|code| !is_of_server(code.as_str()));
     let Some(code) = code else { return Vec::new() };
     let lower = code.as_str().to_ascii_lowercase();
-    let is_for_kafka = ["kafka", "bootstrap.servers"].iter().any(|word| lower.contains(word));
+    let is_for_kafka = contains_any(&lower, &["kafka", "bootstrap.servers"]);
     let found = addresses(code.slice())
         .filter(|a| is_for_kafka || !address::is_loopback(address::host_of(a.as_str())));
     found.map(|a| (target.clone(), a.to_text())).collect()

@@ -13,8 +13,8 @@ use reading::source::Content;
 /// Opens the files of JAAS and of proxies, for their syntax and for the doubts in them.
 pub(super) fn open_logins_and_proxies(reader: &mut Reader<'_>) {
     let is_it = |name: &str| {
-        by_name::PROXY_OR_JAAS_SETTINGS.iter().any(|end| name.ends_with(end))
-            && ["jaas", "nginx", "haproxy"].iter().any(|part| name.contains(part))
+        ends_with_any(name, &by_name::PROXY_OR_JAAS_SETTINGS)
+            && contains_any(name, &["jaas", "nginx", "haproxy"])
     };
     for name in reader.files.listed(&is_it) {
         // Whatever needs an unreadable file reports it.
@@ -31,7 +31,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<(Neighbour, Cl
     known.extend(model.clients.iter().flat_map(|client| &client.bootstrap).map(|(_, value)| value.file()));
     known.extend(model.neighbours.iter().flat_map(|n| n.settings.iter()).map(|s| s.value.file()));
     let plain = reader.files.listed(&|name| !is_yaml(name));
-    let listed = reader.files.listed(&|name| name.ends_with(".yml") || name.ends_with(".yaml"));
+    let listed = reader.files.listed(&|name| by_name::is_yaml(name));
     for name in plain.into_iter().chain(listed) {
         let Ok(file) = reader.open(&name) else { continue };
         let is_candidate = !known.contains(&file) && may_be_one(reader, &name, file);

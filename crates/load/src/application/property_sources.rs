@@ -25,9 +25,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<bool> {
         let main = format!("{top}src/main");
         let mut texts = path::all_below(&sources, &main)
             .filter_map(|name| code_search::with_sign(reader, name).and_then(|_| code::read(reader, name)));
-        texts.any(|text| {
-            ["security.protocol", "SECURITY_PROTOCOL_CONFIG"].iter().any(|key| text.as_str().contains(key))
-        })
+        texts.any(|text| contains_any(text.as_str(), &["security.protocol", "SECURITY_PROTOCOL_CONFIG"]))
     };
     let mut has_other_login = |file: &Neighbour| {
         // `spring.kafka.jaas.…` becomes the login of the whole JVM.
@@ -87,10 +85,7 @@ fn built_from<'m>(process: &'m Process, top: &'m str) -> Option<&'m str> {
 }
 
 fn gives_login(process: &Process) -> bool {
-    let options = process
-        .environment
-        .iter()
-        .filter(|v| ["OPT", "JSON"].iter().any(|part| v.name.as_str().contains(part)));
+    let options = process.environment.iter().filter(|v| contains_any(v.name.as_str(), &["OPT", "JSON"]));
     let mut texts = options
         .filter_map(|v| v.value.as_ref())
         .chain(process.actions().operands())

@@ -105,7 +105,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
 
 /// `/opt/kafka/bin/…`, but not `"$HOME"/kafka/bin/…`.
 fn is_in_image(word: &str) -> bool {
-    IN_IMAGES.iter().any(|folder| word.trim_start_matches(['"', '\'', '-']).starts_with(folder))
+    starts_with_any(word.trim_start_matches(['"', '\'', '-']), &IN_IMAGES)
 }
 
 /// Does the code of a script test that a tool is refused?
@@ -123,7 +123,7 @@ pub(super) fn expects_failure(code: &str) -> bool {
             _ => {}
         }
     }
-    EXPECTING_FAILURE.iter().any(|words| code.contains(words))
+    contains_any(&code, &EXPECTING_FAILURE)
 }
 
 /// The option and the address of a tool that certainly runs against `localhost` on the host. Kafka's own tools are also in a broker's
@@ -181,7 +181,7 @@ fn beside(reader: &mut Reader<'_>, folder: &str, file: &str) -> Option<Text> {
 
 fn starts_compose(line: &str) -> bool {
     let line = line.trim_start();
-    ["docker compose ", "docker-compose "].iter().any(|tool| line.starts_with(tool))
+    starts_with_any(line, &["docker compose ", "docker-compose "])
         && line.split(' ').any(|word| word.trim() == "up")
 }
 
@@ -190,8 +190,7 @@ fn passed_on(reader: &Reader<'_>, model: &Model) -> HashSet<String> {
     let mut names = HashSet::default();
     for file in model.scripts.files().filter(|file| reader.mentions(*file, &[".sh"])) {
         let code = reader.code(file);
-        let lines =
-            code.as_str().lines().filter(|line| [" exec ", " cp "].iter().any(|verb| line.contains(verb)));
+        let lines = code.as_str().lines().filter(|line| contains_any(line, &[" exec ", " cp "]));
         let words =
             lines.flat_map(|line| line.split([' ', '<', '"', '\''])).filter(|word| word.contains(".sh"));
         names.extend(words.map(|word| path::file_name(word).to_owned()));

@@ -136,9 +136,7 @@ fn needs_registry(spring: &Neighbour) -> Option<Text> {
     let is_it = |class: &str| {
         let name =
             class.strip_prefix("io.confluent.kafka.serializers.").and_then(|rest| rest.rsplit('.').next());
-        name.is_some_and(|name| {
-            ["KafkaAvro", "KafkaProtobuf", "KafkaJsonSchema"].iter().any(|start| name.starts_with(start))
-        })
+        name.is_some_and(|name| starts_with_any(name, &["KafkaAvro", "KafkaProtobuf", "KafkaJsonSchema"]))
     };
     let mut classes = spring
         .settings
@@ -227,7 +225,7 @@ fn class(text: &Text, from: usize) -> Option<(Text, String)> {
         Some(line.trim().strip_prefix(word)?.trim().trim_end_matches(';').trim_end().to_owned())
     };
     let imported = all.lines().filter_map(|line| after(line, "import "));
-    let is_of_others = |package: &String| OF_OTHERS.iter().any(|other| package.starts_with(other));
+    let is_of_others = |package: &String| starts_with_any(package, &OF_OTHERS);
     let named =
         imported.clone().find_map(|import| Some(import.strip_suffix(name)?.strip_suffix('.')?.to_owned()));
     // The class may come from any of `import com.example.events.*`.

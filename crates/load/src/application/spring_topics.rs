@@ -30,9 +30,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Option<Vec<Tex
 /// `TopicBuilder.name("a").replicas(3)` and `new NewTopic("a", 6, (short) 3)`.
 fn replicas(code: &Text) -> Vec<Text> {
     let all = code.as_str();
-    if !all.contains("@Bean")
-        || ["@Profile", "@Conditional", "if (", "if(", " ? "].iter().any(|word| all.contains(word))
-    {
+    if !all.contains("@Bean") || contains_any(all, &["@Profile", "@Conditional", "if (", "if(", " ? "]) {
         return Vec::new();
     }
     let is_in_topic = |start: &usize| {

@@ -134,7 +134,7 @@ pub(super) fn received(program: &Program, value: &Text) -> Text {
 
 /// There, a backslash continues a line or escapes a quote.
 pub(super) fn through_property_file(value: &Text) -> Text {
-    if !["\\\n", "\\\""].iter().any(|escape| value.as_str().contains(escape)) {
+    if !contains_any(value.as_str(), &["\\\n", "\\\""]) {
         return value.clone();
     }
     let lines = properties::parse_value(Text::decoded("key", value.span()), value).properties;
@@ -220,9 +220,7 @@ fn syntax_error(
     container: &Container<'_>,
     program: &Program,
 ) -> Option<(Span, String)> {
-    let is_read = |target: &str| {
-        program.files.contains(&target) && (target.ends_with(".yml") || target.ends_with(".yaml"))
-    };
+    let is_read = |target: &str| program.files.contains(&target) && by_name::is_yaml(target);
     let source = container.mounts().find(|mount| is_read(mount.target.as_str()))?.beside()?;
     let tree = reader.open(source).ok().map(|file| reader.yaml(file))?;
     let is_template = reader.says(tree.file(), &["{{", "{%", "${"]);

@@ -18,7 +18,6 @@ use knowledge::script::PossibleEdits;
 use model::{Entry, Networking, Stack};
 use reading::compose::Problem;
 use reading::container::only_hides_variables;
-use reading::words::ends_with_any;
 
 /// The node that the container runs, if it runs one.
 pub(super) fn read(

@@ -110,8 +110,7 @@ fn sourced(command: &Command) -> Option<&Text> {
     const KNOWN: [&str; 4] =
         ["/etc/confluent/docker/", "/etc/kafka/docker/", "/opt/bitnami/scripts/", "/etc/profile"];
     let is_it = matches!(command.words.first()?.text.as_str(), "." | "source");
-    script::called_script(command)
-        .filter(|file| is_it && !KNOWN.iter().any(|known| file.as_str().starts_with(known)))
+    script::called_script(command).filter(|file| is_it && !starts_with_any(file.as_str(), &KNOWN))
 }
 
 fn ends_with_tool(script: &Script) -> bool {

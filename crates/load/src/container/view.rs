@@ -18,7 +18,6 @@ use model::EndpointKind;
 use reading::container::Gap;
 use reading::container::Words;
 use reading::source::Files;
-use reading::words::contains_any;
 
 /// Whom the variables of a server in a container are meant for. `claims` finds it out.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]

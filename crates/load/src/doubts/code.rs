@@ -3,7 +3,6 @@
 use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
-use reading::words::ends_with_any;
 
 /// Kafka's tool, the option that others share with it, Ansible's module, and the calls of admin clients.
 const GRANTING: [&str; 6] =

@@ -66,8 +66,8 @@ pub(super) fn may_have_rules(file: &str) -> bool {
     let name = path::file_name(file);
     !name.ends_with(".md")
         && (is_zone(file)
-            || ["iptables", "nftables", "rules.v4"].iter().any(|start| name.starts_with(start))
-            || [".nft", ".rules"].iter().any(|end| name.ends_with(end)))
+            || starts_with_any(name, &["iptables", "nftables", "rules.v4"])
+            || ends_with_any(name, &[".nft", ".rules"]))
 }
 
 fn is_zone(file: &str) -> bool {

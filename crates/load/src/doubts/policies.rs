@@ -49,8 +49,7 @@ fn in_other_tool(notes: &mut Notes<'_>, file: FileId) {
 }
 
 fn in_object(notes: &mut Notes<'_>, root: &Value) {
-    let Some(kind) = root.text("kind").filter(|kind| KINDS.iter().any(|end| kind.as_str().ends_with(end)))
-    else {
+    let Some(kind) = root.text("kind").filter(|kind| ends_with_any(kind.as_str(), &KINDS)) else {
         return;
     };
     // Kubernetes' own policies have a reader.

@@ -9,7 +9,6 @@ use crate::shared::references::is_in_name;
 use knowledge::image::scripts::mentions_entrypoint;
 use knowledge::script::{Input, called_script, harm};
 use reading::text::Holes as _;
-use reading::words::starts_with_any;
 
 /// The starts of the variables that decide which code runs, or as whom. No rule judges them.
 pub(super) const FOR_RUNTIME: [&str; 11] =

@@ -6,7 +6,6 @@ use super::unknown::{self, FOR_RUNTIME};
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
 use model::started::{Started, WholeStart};
-use reading::words::starts_with_any;
 
 /// The starts of the other names that Kafka's scripts read.
 const FOR_KAFKA: [&str; 3] = ["GC_", "JMX_", "KAFKA_"];

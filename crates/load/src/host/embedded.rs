@@ -170,9 +170,7 @@ pub(crate) fn find_rendered(reader: &Reader<'_>, model: &mut Model, objects: &Ob
     for made in objects.made.iter().filter(|made| !with_nodes.contains(&made.folder)) {
         for map in made.objects.iter().filter(|object| object.is("ConfigMap")) {
             for (key, text) in map.root.pairs("data") {
-                if SIGNS.iter().any(|sign| text.as_str().contains(sign))
-                    && seen.insert(text.as_str().to_owned())
-                {
+                if contains_any(text.as_str(), &SIGNS) && seen.insert(text.as_str().to_owned()) {
                     let name = path::child(map.name(), key.as_str().trim_end_matches(".properties"));
                     add_rendered(reader, model, made, &name, &text);
                 }
@@ -232,8 +230,7 @@ fn writes_server(edit: &Edit) -> bool {
 fn may_change_server(edit: &Edit) -> bool {
     let name = path::file_name(edit.file.as_str());
     name.ends_with(".properties")
-        && (edit.is_sed()
-            || edit.appends && ["server", "broker", "controller"].iter().any(|word| name.contains(word)))
+        && (edit.is_sed() || edit.appends && contains_any(name, &["server", "broker", "controller"]))
 }
 
 /// A compose file or a Kubernetes manifest also parses as properties, and may have some inside.

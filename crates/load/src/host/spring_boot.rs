@@ -22,7 +22,7 @@ pub(super) fn client_versions(reader: &mut Reader<'_>, folder: &str) -> Option<V
         path::upwards(folder).flat_map(|above| by_name::JVM_BUILD_FILES.map(|name| (above, name)))
     {
         let Some(text) = reader.code_at(&path::child(above, name)) else { continue };
-        if ["kafka-clients", "kafka.version"].iter().any(|own| text.as_str().contains(own)) {
+        if contains_any(text.as_str(), &["kafka-clients", "kafka.version"]) {
             return None;
         }
         let mut found = library::find(name, text.as_str());

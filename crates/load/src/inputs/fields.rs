@@ -91,7 +91,7 @@ fn flatten(value: &Value, path: &str, out: &mut Vec<(String, Vec<Text>)>) {
         Value::Unknown(place) => out.push((path.to_owned(), vec![Text::hole(*place)])),
         Value::List(items, _) => flatten_list(items, path, out),
         Value::Map(entries, place) => {
-            if entries.is_empty() && !SAME_IF_EMPTY.iter().any(|key| path.ends_with(key)) {
+            if entries.is_empty() && !ends_with_any(path, &SAME_IF_EMPTY) {
                 out.push((path.to_owned(), vec![Text::decoded("{}", *place)]));
             }
             let dot = if path.is_empty() { "" } else { "." };

@@ -134,9 +134,7 @@ impl<'r> Opener<'r> {
 /// Prose, logs, and the files of git and kraftlint.
 pub(super) fn is_never_read(name: &str) -> bool {
     let name = path::file_name(name);
-    [".git", "CHANGELOG", "LICENSE", "NOTES.txt", "README", "kraftlint"]
-        .iter()
-        .any(|start| name.starts_with(start))
-        || [".md", ".log"].iter().any(|end| name.ends_with(end))
+    starts_with_any(name, &[".git", "CHANGELOG", "LICENSE", "NOTES.txt", "README", "kraftlint"])
+        || ends_with_any(name, &[".md", ".log"])
         || name.contains(".log.")
 }

@@ -428,7 +428,7 @@ fn from_here(reader: &Reader<'_>, entry: &Text) -> Text {
     let written = reader.sources.text(entry.span());
     let written = written.trim_start_matches(['"', '\'']);
     let Some(rest) = entry.as_str().strip_prefix(HOLE) else { return entry.clone() };
-    if !rest.starts_with(['/', ':']) || !HERE.iter().any(|here| written.starts_with(here)) {
+    if !rest.starts_with(['/', ':']) || !starts_with_any(written, &HERE) {
         return entry.clone();
     }
 

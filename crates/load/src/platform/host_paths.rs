@@ -52,8 +52,7 @@ fn matches(reader: &Reader<'_>, model: &Model) -> Vec<Match> {
         let folder = path::parent(reader.sources.name(process.file));
         for (number, mount) in process.mounts.iter().enumerate() {
             let MountSource::Bind(path, _) = &mount.source else { continue };
-            let may_matter =
-                ["conf", ".properties", ".sh"].iter().any(|part| mount.target.as_str().contains(part));
+            let may_matter = contains_any(mount.target.as_str(), &["conf", ".properties", ".sh"]);
             if !may_matter || mount.beside().is_some() || !path.as_str().starts_with(['/', '~', HOLE]) {
                 continue;
             }

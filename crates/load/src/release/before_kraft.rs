@@ -21,7 +21,7 @@ pub(super) fn drop_ignored_keys(node: &mut Node, evidence: &Evidence) {
 
     let mut read = KafkaSettings::default();
     for setting in node.settings.iter() {
-        if !OF_KRAFT.iter().any(|start| setting.key().starts_with(start)) {
+        if !starts_with_any(setting.key(), &OF_KRAFT) {
             read.set(setting.clone());
         }
     }

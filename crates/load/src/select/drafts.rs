@@ -9,7 +9,6 @@ use super::servers::Server;
 use crate::shared::likeness::{self, Address, advertised};
 use crate::shared::prelude::*;
 use model::{DeploymentRef, quorum};
-use reading::words::{contains_any, ends_with_any};
 
 /// A file is compared with this many containers that have its id, and as many that have its address.
 const MOST_COMPARED: usize = 16;

@@ -6,7 +6,6 @@ use crate::shared::reader::has_any;
 use model::Platform;
 use reading::comments;
 use reading::source::role_of;
-use reading::words::contains_any;
 
 const START: &str = "kafka-server-start";
 

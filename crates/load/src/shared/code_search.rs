@@ -8,7 +8,6 @@ use super::reader::{Searched, has_any};
 use memchr::memmem::Finder;
 use reading::comments;
 use reading::source::Content;
-use reading::words::contains_any;
 
 /// Two libraries for Go do not have Kafka in their names.
 const OF_CLIENTS: [&str; 3] = ["kafka", "sarama", "franz-go"];

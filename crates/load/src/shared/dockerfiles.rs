@@ -48,5 +48,5 @@ pub(crate) fn installs_kafka(reader: &Reader<'_>, dockerfile: FileId) -> bool {
     ];
     // librdkafka is a library for clients.
     let text = reader.code(dockerfile).as_str().to_ascii_lowercase().replace("rdkafka", "");
-    SIGNS.iter().any(|sign| text.contains(sign))
+    contains_any(&text, &SIGNS)
 }

@@ -6,7 +6,6 @@ use super::prelude::*;
 use super::reader::has_any;
 use reading::comments;
 use reading::source::is_makefile;
-use reading::words::contains_any;
 
 /// The ways to load an env file that the parsers for shell and make follow.
 const PLAIN_LOADS: [&str; 3] = ["source ", ". ", "include "];

@@ -3,7 +3,6 @@
 use super::prelude::*;
 use super::references::is_in_name;
 use reading::comments;
-use reading::words::contains_any;
 
 /// The programs that write to a file among their arguments.
 const WRITING: [&str; 7] = ["cp ", "install ", "ln ", "mv ", "perl ", "sed -", "tee "];

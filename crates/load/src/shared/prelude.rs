@@ -15,4 +15,5 @@ pub(crate) use reading::properties::Properties;
 pub(crate) use reading::sort::{Groups, Order as _, distinct};
 pub(crate) use reading::source::{Candidate, FileId, Role, Sources, Span, path};
 pub(crate) use reading::text::{Slice, Text};
+pub(crate) use reading::words::{contains_any, ends_with_any, starts_with_any};
 pub(crate) use reading::yaml::Tree;

@@ -11,6 +11,7 @@ use reading::properties::{Properties, Property};
 use reading::sort::Order as _;
 use reading::source::{FileId, Span};
 use reading::text::Text;
+use reading::words::contains_any;
 
 /// A setting as in the file; in YAML, with the keys on its path joined by dots.
 #[derive(Debug, Clone)]
@@ -77,9 +78,7 @@ fn limit_of_librdkafka(entries: &[Entry]) -> Option<(ClientSetting, Setting)> {
     let get = |key: &str| entries.iter().rfind(|entry| entry.key.as_str() == key);
     // Consumers have this setting, too. With compression, the broker gets less.
     let is_other = |key: &str| {
-        ["group.", "offset", "fetch.", "partition.eof", "queued.", "compression."]
-            .iter()
-            .any(|part| key.contains(part))
+        contains_any(key, &["group.", "offset", "fetch.", "partition.eof", "queued.", "compression."])
     };
     if entries.iter().any(|entry| is_other(entry.key.as_str())) {
         return None;
@@ -144,7 +143,7 @@ pub(crate) fn in_file(key: Text, value: Text, is_folded: bool) -> Setting {
 /// Does this key, variable or option set a part of a login?
 pub(crate) fn is_for_login(name: &str) -> bool {
     let name = bare(name);
-    ["securityprotocol", "sasl", "jaas"].iter().any(|part| name.contains(part))
+    contains_any(&name, &["securityprotocol", "sasl", "jaas"])
 }
 
 /// Adds the options of a command: `--key=value`, `--key value`, and `--key` for a switch.

@@ -27,7 +27,6 @@ use knowledge::image::dockerfile::{self, Built};
 use knowledge::image::scripts::mentions_entrypoint;
 use knowledge::script::{Disk, Launch, OwnProgram, ScriptFiles, Shell};
 use model::started::{Called, Started, WholeStart};
-use reading::words::contains_any;
 
 /// What a container starts with.
 pub(crate) struct Start<'c> {

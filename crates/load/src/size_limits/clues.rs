@@ -6,7 +6,6 @@ use crate::shared::prelude::*;
 use crate::shared::signs;
 use knowledge::neighbour::topic_keys::{TopicKey, is_topic_name};
 use knowledge::neighbour::variables::bare;
-use reading::words::{contains_any, ends_with_any};
 
 pub(super) const KAFKA: [&str; 5] = ["kafka", "sarama", "franzgo", "kgo", "kcat"];
 

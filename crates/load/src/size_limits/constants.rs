@@ -1,7 +1,6 @@
 //! The names that a source file sets exactly once, such as `LARGEST = 8 << 20`.
 
 use crate::shared::prelude::*;
-use reading::words::starts_with_any;
 
 const KEYWORDS: [&str; 6] = ["const", "final", "val", "readonly", "static", "constexpr"];
 

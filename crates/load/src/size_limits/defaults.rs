@@ -9,7 +9,6 @@ use crate::shared::limit_names::has_limit;
 use crate::shared::prelude::*;
 use model::misplaced_limit::producer_variable;
 use model::size_limits::DefaultProducer;
-use reading::words::contains_any;
 
 /// What creates a producer, or uses that of Spring.
 const CALLS: [&str; 4] = ["Producer(", "KafkaTemplate<", "KafkaProducer<", "KafkaProducerFactory<"];

@@ -13,7 +13,6 @@ use model::finished::Finished;
 use model::inferred::Inferred;
 use model::misplaced_limit::producer_variable;
 use model::{ClusterRef, Clusters, is_finished};
-use reading::words::starts_with_any;
 
 type Line = (FileId, usize);
 

@@ -11,7 +11,6 @@ use crate::shared::prelude::*;
 use knowledge::neighbour::variables::bare;
 use model::size_limits::ForeignKey;
 use reading::comments;
-use reading::words::{contains_any, ends_with_any};
 
 struct Library {
     name: &'static str,

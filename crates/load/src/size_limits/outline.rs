@@ -9,7 +9,6 @@ use super::constants::Constants;
 use crate::shared::limit_names::is_in_name;
 use crate::shared::prelude::*;
 use knowledge::neighbour::variables::bare;
-use reading::words::{contains_any, starts_with_any};
 
 /// Words that are further away in a line say nothing about a name.
 const NEAR: usize = 200;

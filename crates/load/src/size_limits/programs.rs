@@ -15,7 +15,6 @@ use knowledge::neighbour::variables::bare;
 use model::size_limits::Unsure;
 use model::{ClusterRef, DeploymentRef};
 use reading::comments;
-use reading::words::starts_with_any;
 
 pub(super) struct Program {
     pub(super) name: String,

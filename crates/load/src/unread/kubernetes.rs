@@ -57,7 +57,7 @@ fn is_template(file: &File, fault: Span) -> bool {
                 text.len() > 1 && ['@', '%'].iter().any(|c| text.starts_with(*c) && text.ends_with(*c))
             };
             line.text.starts_with('$')
-                || SIGNS.iter().any(|sign| line.text.contains(sign))
+                || contains_any(line.text, &SIGNS)
                 || line.pair().is_some_and(|(_, value)| is_placeholder(value))
         })
 }

@@ -10,7 +10,7 @@ use crate::by_name;
 use crate::hash::HashSet;
 use crate::source::{FileId, Files, Sources, Span, path};
 use crate::text::{HOLE, Holes as _, Text};
-use crate::words::is_listed;
+use crate::words::{contains_any, is_listed};
 
 /// A call of Compose, as it is written. Its paths may have holes.
 #[derive(Debug, Clone, Default)]
@@ -238,8 +238,7 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
             entered.clear();
             exported.clear();
         }
-        if !["compose", "-f ", "COMPOSE_FILE=", "stack deploy", "cd "].iter().any(|word| line.contains(word))
-        {
+        if !contains_any(line, &["compose", "-f ", "COMPOSE_FILE=", "stack deploy", "cd "]) {
             continue;
         }
         let line = with_holes(line).replace('\\', "/").replace("FILE=\"", "FILE=").replace("FILE='", "FILE=");
@@ -278,7 +277,7 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
 fn names_other_machine(text: &str) -> bool {
     const WAYS: [&str; 7] =
         ["ssh ", "ssh:", "--context", "context use", " -H ", "DOCKER_CONTEXT", "DOCKER_HOST="];
-    WAYS.iter().any(|way| text.contains(way)) && !text.contains("unix://")
+    contains_any(text, &WAYS) && !text.contains("unix://")
 }
 
 /// The command that begins at this word, and the position after its options.

@@ -35,7 +35,7 @@ pub(super) const TOO_LONG: &str = "more than 32 services extend one another in a
 
 /// Is the value of `extends` the path of a file? Compose takes it as the name of a service.
 pub(super) fn names_file(tree: &yaml::Tree, extends: NodeId) -> bool {
-    let is_path = |text: &str| text.contains('/') || text.ends_with(".yml") || text.ends_with(".yaml");
+    let is_path = |text: &str| text.contains('/') || crate::by_name::is_yaml(text);
     tree.str(extends).is_some_and(is_path)
 }
 

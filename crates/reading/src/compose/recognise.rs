@@ -28,8 +28,7 @@ pub fn is_default_file(name: &str) -> bool {
 /// True for `compose*.yml` and `docker-compose*.yml`, with either extension.
 pub(super) fn by_name(name: &str) -> bool {
     let name = path::file_name(name);
-    (name.starts_with("compose") || name.starts_with("docker-compose"))
-        && (name.ends_with(".yml") || name.ends_with(".yaml"))
+    (name.starts_with("compose") || name.starts_with("docker-compose")) && crate::by_name::is_yaml(name)
 }
 
 /// True if the file may be a compose file and so should be parsed.

@@ -120,7 +120,7 @@ pub(crate) fn likely(cx: &Context<'_>, node: &Node, name: &str) -> Option<&'stat
 
 /// Does the name of a listener say that it is for the controllers?
 pub(crate) fn is_named_for_quorum(name: &str) -> bool {
-    ["CONTROL", "QUORUM", "RAFT"].iter().any(|word| name.contains(word))
+    contains_any(name, &["CONTROL", "QUORUM", "RAFT"])
 }
 
 /// The protocol of the listener `name`, if its name or its job says it.

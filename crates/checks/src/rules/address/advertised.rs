@@ -485,8 +485,7 @@ impl<'m> Look<'_, 'm> {
         port: u16,
     ) -> Option<Finding> {
         let listener = &advertised.listener;
-        let is_named =
-            !between && ["HOST", "EXTERN", "OUTSIDE"].iter().any(|word| listener.name.contains(word));
+        let is_named = !between && contains_any(listener.name, &["HOST", "EXTERN", "OUTSIDE"]);
         // The steps of a workflow show who asks it.
         let is_only = |host: &str| {
             node.broker_listeners().is_some_and(|all| all.len() == 1)

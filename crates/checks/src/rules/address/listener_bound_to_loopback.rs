@@ -117,7 +117,7 @@ fn for_other_machines<'m>(
     })?;
     let is_astray = node.process.is_none()
         && advertised.port()? == listener.port()?
-        && !LOCAL.iter().any(|end| host.ends_with(end))
+        && !ends_with_any(host, &LOCAL)
         && !cx.model.is_in_doubt(node, Aspect::Ports, listener.port_text.as_str());
     is_astray.then_some(advertised)
 }

@@ -36,7 +36,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         let is_too_deep =
             LIBS.iter().any(|libs| target.strip_prefix(libs).is_some_and(|rest| !rest.is_empty()));
         target.ends_with(".jar")
-            || ["lib", "java", "plugin", "/opt/kafka", "/usr/share"].iter().any(|w| target.contains(w))
+            || contains_any(target, &["lib", "java", "plugin", "/opt/kafka", "/usr/share"])
                 && !target.starts_with("/var/lib/kafka")
                 && !is_too_deep
     };
@@ -95,5 +95,5 @@ fn may_be_in_class_path(node: &Node, mount: &Mount) -> bool {
 fn is_foreign(class: Slice<'_>) -> bool {
     const OWN: [&str; 5] = ["org.apache.kafka.", "kafka.", "java.", "javax.", "io.confluent.telemetry."];
     let is_name = class.known().is_some_and(knowledge::kafka::class::is_name);
-    is_name && !OWN.iter().any(|package| class.as_str().starts_with(package))
+    is_name && !starts_with_any(class.as_str(), &OWN)
 }

@@ -70,8 +70,7 @@ fn program_logs(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     if node.image.family != Family::FileOnly || !image.as_str().contains("strimzi/kafka") {
         return None;
     }
-    let sets =
-        |text: &str| ["LOG_DIR", "KAFKA_GC_LOG_OPTS", "EXTRA_ARGS"].iter().any(|name| text.contains(name));
+    let sets = |text: &str| contains_any(text, &["LOG_DIR", "KAFKA_GC_LOG_OPTS", "EXTRA_ARGS"]);
 
     let is_set = process.variable_names().any(sets)
         || process.actions().operands().map(Text::as_str).any(sets)
@@ -131,8 +130,7 @@ fn applies(node: &Node, when: When) -> Option<Why> {
         }
         When::ControllerSsl => {
             let (_, map) = node.variable("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP")?;
-            let is_secured =
-                ["CONTROLLER:SSL", "CONTROLLER:SASL_SSL"].iter().any(|entry| map.as_str().contains(entry));
+            let is_secured = contains_any(map.as_str(), &["CONTROLLER:SSL", "CONTROLLER:SASL_SSL"]);
             let is_told = advertised().is_some_and(|(_, v)| v.as_str().contains("SSL://"));
             (is_secured && !is_told && roles().is_some())
                 .then_some(Some((map.span(), "the listener CONTROLLER has TLS")))

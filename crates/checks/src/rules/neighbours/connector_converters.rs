@@ -39,7 +39,7 @@ fn without_registry(connector: &Connector, key: &str) -> Option<Finding> {
     let needed = format!("{key}.schema.registry.url");
     const KINDS: [&str; 3] =
         ["io.confluent.connect.avro.", "io.confluent.connect.json.", "io.confluent.connect.protobuf."];
-    if !KINDS.iter().any(|kind| class.as_str().starts_with(kind)) || !connector.settings.lacks(&needed) {
+    if !starts_with_any(class.as_str(), &KINDS) || !connector.settings.lacks(&needed) {
         return None;
     }
 

@@ -31,7 +31,7 @@ impl Kind {
     pub(super) fn is_in(&self, process: &Process) -> bool {
         const TOOLS: [&str; 4] = ["exporter", "express", "connect", "tools"];
         let image = process.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).repository);
-        self.is_named_in(image) && !TOOLS.iter().any(|tool| image.contains(tool))
+        self.is_named_in(image) && !contains_any(image, &TOOLS)
     }
 }
 

@@ -125,7 +125,7 @@ fn stores_of_spring(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding>
     let is_store = |s: &&Setting| {
         s.key().starts_with("spring.kafka.")
             && !s.key().contains(".properties.")
-            && ["ssl.trust-store-location", "ssl.key-store-location"].iter().any(|end| s.key().ends_with(end))
+            && ends_with_any(s.key(), &["ssl.trust-store-location", "ssl.key-store-location"])
             && s.value.known().is_some_and(|path| !path.trim().is_empty() && !path.contains("${"))
     };
     let store = neighbour.settings.iter().find(is_store)?;

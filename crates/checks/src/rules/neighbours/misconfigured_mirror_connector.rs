@@ -95,9 +95,10 @@ fn converters(connector: &Connector, worker: Option<&Neighbour>) -> Option<Findi
     let changes = |key: &&str| {
         let own = connector.settings.get(key);
         match own.or_else(|| Some(&worker?.get(key)?.value)) {
-            Some(class) => [".JsonConverter", ".StringConverter", ".SimpleHeaderConverter"]
-                .iter()
-                .any(|end| class.as_str().trim().ends_with(end)),
+            Some(class) => ends_with_any(
+                class.as_str().trim(),
+                &[".JsonConverter", ".StringConverter", ".SimpleHeaderConverter"],
+            ),
             None => *key == "header.converter" && worker.is_some_and(|worker| worker.is_complete),
         }
     };

@@ -42,8 +42,7 @@ fn needs(class: &Text, key: &str) -> Finding {
 
 fn without_history(class: &Text, prefix: &str, has: impl Fn(&str) -> bool) -> Option<Finding> {
     let name = class.known()?;
-    let keeps = name.starts_with("io.debezium.connector.")
-        && WITH_HISTORY.iter().any(|database| name.contains(database));
+    let keeps = name.starts_with("io.debezium.connector.") && contains_any(name, &WITH_HISTORY);
     // Without a class of its own, the history is in Kafka. Releases before 2.0 have the second name.
     let is_told = ["schema.history.internal", "database.history"].iter().any(|key| has(key));
     let key = format!("{prefix}schema.history.internal.kafka.bootstrap.servers");

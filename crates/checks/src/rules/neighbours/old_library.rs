@@ -143,9 +143,10 @@ fn not_read(client: &Client, used: &UsedLibrary) -> Option<Finding> {
         .iter()
         .find_map(|(key, _)| Some((key, IGNORED.iter().find(|(name, _)| key.as_str() == *name)?)))?;
     // Outside a container, the default may be right.
-    let is_default = client.bootstrap.iter().any(|(_, value)| {
-        ["localhost:9092", "127.0.0.1:9092", "${"].iter().any(|part| value.as_str().contains(part))
-    });
+    let is_default = client
+        .bootstrap
+        .iter()
+        .any(|(_, value)| contains_any(value.as_str(), &["localhost:9092", "127.0.0.1:9092", "${"]));
     if client.bootstrap.len() != 1 || is_default && !client.application.is_built {
         return None;
     }

@@ -115,7 +115,7 @@ fn has_requests(cx: &WholeRun<'_>, mount: &Mount, is_installed: bool) -> bool {
 /// Is this a folder with connectors, by its name in the container or on the host?
 fn has_plugins(mount: &Mount) -> bool {
     let target = mount.target.as_str().trim_end_matches('/');
-    let is_source = |text: &str| PLUGINS.iter().any(|part| text.to_ascii_lowercase().contains(part));
+    let is_source = |text: &str| contains_any(&text.to_ascii_lowercase(), &PLUGINS);
     let last = path::file_name(target);
     let source = match &mount.source {
         MountSource::Bind(written, _) => path::file_name(written.as_str().trim_end_matches('/')),

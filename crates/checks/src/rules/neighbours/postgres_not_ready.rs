@@ -76,8 +76,7 @@ fn without_level(
     let is_off = database.actions().operands().any(|word| word.as_str().ends_with("wal_level=replica"));
     let mut texts =
         database.actions().operands().chain(database.environment.iter().filter_map(|v| v.value.as_ref()));
-    let is_set = texts
-        .any(|text| ["wal_level", "wal-level", "config_file"].iter().any(|key| text.as_str().contains(key)));
+    let is_set = texts.any(|text| contains_any(text.as_str(), &["wal_level", "wal-level", "config_file"]));
     if !is_plain
         || !is_off
             && (is_set || cx.model.is_in_doubt(connector.worker?.deployment, Aspect::Settings, "wal_level"))

@@ -28,7 +28,7 @@ fn without_group(application: &Neighbour, listener: &SpringListener) -> Finding 
 fn untrusted(application: &Neighbour, listener: &SpringListener) -> Option<Finding> {
     let (class, package) = listener.class.as_ref()?;
     let deserializer = application.settings.iter().find(|setting| {
-        let is_it = JSON.iter().any(|class| setting.value.as_str().trim().ends_with(class));
+        let is_it = ends_with_any(setting.value.as_str().trim(), &JSON);
         is_it && setting.key().contains("value")
     })?;
     let name = class.as_str();

@@ -127,7 +127,7 @@ fn topics(variable: &Variable) -> impl Iterator<Item = (&Variable, Slice<'_>)> {
         "PULSAR",
     ];
     let name = variable.name.as_str().to_ascii_uppercase();
-    let counts = name.contains("TOPIC") && !OTHER.iter().any(|other| name.contains(other));
+    let counts = name.contains("TOPIC") && !contains_any(&name, &OTHER);
     let value = if counts { variable.value.as_ref() } else { None };
 
     let names = value.into_iter().flat_map(|value| value.slice().split(b','));

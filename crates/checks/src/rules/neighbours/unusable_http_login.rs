@@ -42,7 +42,7 @@ fn without_file(cx: &WholeRun<'_>, program: &Neighbour, method: &Setting) -> Opt
     let mut options = process.environment.iter().filter(|variable| {
         // Only Kafka's own scripts read this one.
         let name = variable.name.as_str();
-        name != "KAFKA_OPTS" && ["_OPTS", "_OPTIONS", "EXTRA_ARGS"].iter().any(|end| name.ends_with(end))
+        name != "KAFKA_OPTS" && ends_with_any(name, &["_OPTS", "_OPTIONS", "EXTRA_ARGS"])
     });
     if options.any(|variable| may_name(variable.value.as_ref())) {
         return None;

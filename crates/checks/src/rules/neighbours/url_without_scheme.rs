@@ -47,7 +47,7 @@ fn judge(who: &str, name: &Text, value: &Text) -> Option<Finding> {
     let key = bare(name.as_str());
     // AKHQ names each registry: `schema-registry.url`, and kafka-ui each Connect: `kafkaconnect.0.address`.
     let is_connect = key.contains("kafkaconnect") && key.ends_with("address");
-    if !is_connect && !URLS.iter().any(|end| key.ends_with(end)) {
+    if !is_connect && !ends_with_any(&key, &URLS) {
         return None;
     }
     finding(who, name, value)

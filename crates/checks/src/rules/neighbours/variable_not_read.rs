@@ -88,7 +88,7 @@ fn without_prefix(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
         let name = variable.name.as_str();
         let is_default = name.ends_with("_SCHEMAS_ENABLE")
             && variable.value.as_ref().is_some_and(|v| v.as_str() == "true");
-        ["KEY_CONVERTER_", "VALUE_CONVERTER_"].iter().any(|start| name.starts_with(start))
+        starts_with_any(name, &["KEY_CONVERTER_", "VALUE_CONVERTER_"])
             && !is_default
             && worker.program.key(&format!("CONNECT_{name}")).is_some_and(|key| worker.get(&key).is_none())
     });
@@ -124,9 +124,7 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Client) -> Option<Finding> {
     // Its file may take them through a provider: `${env:CONNECT_…}`.
     let takes_them = |file: &Neighbour| file.settings.iter().any(|s| s.value.as_str().contains(":CONNECT_"));
     let is_unread = family == Family::Apache
-        && ["connect-distributed.sh", "connect-standalone.sh"]
-            .iter()
-            .any(|name| tool.as_str().ends_with(name))
+        && ends_with_any(tool.as_str(), &["connect-distributed.sh", "connect-standalone.sh"])
         && !cx.model.neighbours.iter().any(takes_them);
     is_unread.then(|| {
         Finding::at(Code::KL829, servers.slice(), format!("{} does not read its CONNECT_ variables", mention(&worker.name)))

@@ -89,7 +89,7 @@ fn only_has_defaults(node: &Node) -> bool {
 /// A file that nothing starts, and that has no id, data or quorum: lines to paste into another one.
 fn is_excerpt(node: &Node) -> bool {
     const OF_WHOLE_FILES: [&str; 5] = ["node.id", "broker.id", "log.dir", "zookeeper.", "controller."];
-    let shows_whole = |setting: &Setting| OF_WHOLE_FILES.iter().any(|start| setting.key().starts_with(start));
+    let shows_whole = |setting: &Setting| starts_with_any(setting.key(), &OF_WHOLE_FILES);
     let is_started = node.process.is_some() || node.host.is_some() || !node.starts.is_empty();
     !is_started && !node.settings.iter().any(shows_whole)
 }

@@ -8,7 +8,6 @@ use std::sync::LazyLock;
 use super::values::unsound;
 use crate::base::prelude::*;
 use knowledge::kafka::version::{Parts, Release};
-use reading::words::starts_with_any;
 
 /// A relation that must hold between the numbers of two keys.
 #[derive(Clone)]

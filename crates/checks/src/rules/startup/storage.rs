@@ -38,8 +38,7 @@ fn no_directory(node: &Node) -> Option<Finding> {
 /// A path as a shell would read it. Kafka creates a folder called `~` or `$HOME` where it starts.
 fn not_expanded(node: &Node) -> Option<Finding> {
     let setting = node.settings.log_dirs()?;
-    let is_for_shell =
-        |e: &Slice<'_>| ["~/", "$HOME", "${HOME}", "file:"].iter().any(|start| e.as_str().starts_with(start));
+    let is_for_shell = |e: &Slice<'_>| starts_with_any(e.as_str(), &["~/", "$HOME", "${HOME}", "file:"]);
     let directory = list::filled(setting.value.slice()).find(is_for_shell)?;
     let message = format!("{} of {node} is `{directory}`, which Kafka takes literally", setting.key());
     let finding = Finding::at(Code::KL301, directory, message)

@@ -8,7 +8,6 @@ use model::storage::dirs::dirs;
 use model::storage::keeper::{image_volume_at, lost_dirs};
 use model::storage::mounts::{has_unknown_mount, is_at_or_below};
 use reading::container::MountKind;
-use reading::words::contains_any;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -155,7 +154,7 @@ fn holds_data(mount: &Mount) -> bool {
     if is_other(&target) || is_other(&source) || path::file_name(&target).contains('.') {
         return false;
     }
-    let is_kafkas = |text: &str| ["kafka", "kraft", "bitnami", "broker"].iter().any(|w| text.contains(w));
+    let is_kafkas = |text: &str| contains_any(text, &["kafka", "kraft", "bitnami", "broker"]);
     // `/data` alone says little, so the name of the volume or host folder must fit too.
     is_kafkas(&target) || target.contains("data") && (is_kafkas(&source) || source.contains("data"))
 }

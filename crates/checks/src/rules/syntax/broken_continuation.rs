@@ -58,8 +58,7 @@ impl Cut {
         }
 
         // Other programs may want a space as an argument: `cut -d \ `.
-        let is_known =
-            ["docker", "podman", "kafka-", "-"].iter().any(|start| command.program().starts_with(start));
+        let is_known = starts_with_any(command.program(), &["docker", "podman", "kafka-", "-"]);
         let cause = if behind.trim().is_empty() { Cause::Space } else { Cause::Text };
         (is_known || starts_with_option(below)).then(|| Cut::new(command, offset, cause))
     }

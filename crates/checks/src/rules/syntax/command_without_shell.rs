@@ -85,9 +85,8 @@ fn judge(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> {
 
 /// `sh -c "echo "two words"; kafka-topics …"`: the second quote ends the `command`, and the `rest` are its arguments.
 fn cut_by_quote(name: &str, command: &Text, rest: &[&Text]) -> Option<Finding> {
-    let takes_them =
-        ["$@", "$*", "$0", "$1", "${@", "${0", "${1"].iter().any(|sign| command.as_str().contains(sign))
-            || rest.first().is_some_and(|word| matches!(word.as_str(), "_" | "--"));
+    let takes_them = contains_any(command.as_str(), &["$@", "$*", "$0", "$1", "${@", "${0", "${1"])
+        || rest.first().is_some_and(|word| matches!(word.as_str(), "_" | "--"));
     let is_for_kafka = |word: &str| is_tool(word) || mentions_entrypoint(word);
     let has_more = rest.iter().flat_map(|word| word.as_str().split_whitespace()).any(is_for_kafka);
     if !has_more || takes_them {

@@ -102,8 +102,7 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
             .key("sasl.jaas.config")
     });
 
-    let is_own_file =
-        [".conf", ".config", ".jaas"].iter().any(|end| source.name().ends_with(end)) && !text.contains("{{");
+    let is_own_file = ends_with_any(source.name(), &[".conf", ".config", ".jaas"]) && !text.contains("{{");
     let comment = if is_own_file { jaas_section::hash_comment(text) } else { None };
     let comment = comment.map(|at| {
         Finding::new(Code::KL860, Span::new(file, at), "# does not begin a comment in a JAAS file")

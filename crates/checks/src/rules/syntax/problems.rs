@@ -224,7 +224,7 @@ fn undeclared(
 
 /// Usually all nodes have the quotes. KL130 reports cluster ids that differ, and KL132 one that is refused.
 fn is_label(variable: &str) -> bool {
-    ["BROKER_RACK", "CLIENT_RACK", "CLIENT_ID", "CLUSTER_ID"].iter().any(|end| variable.ends_with(end))
+    ends_with_any(variable, &["BROKER_RACK", "CLIENT_RACK", "CLIENT_ID", "CLUSTER_ID"])
 }
 
 const NOTHING_STARTS: &str = "No service of the project starts until this is fixed.";

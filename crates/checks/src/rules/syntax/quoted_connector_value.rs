@@ -12,7 +12,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let (key, text) = (key.as_str(), value.as_str());
         let is_quoted = text.len() > 2
             && ['"', '\''].iter().any(|quote| text.starts_with(*quote) && text.ends_with(*quote));
-        if is_quoted && PLAIN.iter().any(|end| key.ends_with(end)) {
+        if is_quoted && ends_with_any(key, &PLAIN) {
             let message = format!("the quotes are part of the value of {key}");
             let finding = Finding::at(Code::KL014, value.slice(), message)
                 .label("the connector sees the quotes too")

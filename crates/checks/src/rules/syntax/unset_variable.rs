@@ -277,8 +277,7 @@ fn is_meant_as_text(cx: &WholeRun<'_>, span: Span, name: &str) -> bool {
     }
     let line = file.lines().get(file.line_of(span.start)).copied().unwrap_or(0);
     let before = file.text(line as usize..span.start as usize).to_ascii_lowercase();
-    let is_secret =
-        ["pass", "secret", "token", "jaas", "credential", "pwd"].iter().any(|word| before.contains(word));
+    let is_secret = contains_any(&before, &["pass", "secret", "token", "jaas", "credential", "pwd"]);
     let is_inside = before.ends_with(|c: char| c.is_ascii_alphanumeric() || "!#%&*+^~".contains(c));
     name.contains(|c: char| c.is_ascii_lowercase()) || is_secret && is_inside
 }

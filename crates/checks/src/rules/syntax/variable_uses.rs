@@ -53,8 +53,7 @@ fn lines_of_settings(
         );
         for variable in &process.environment {
             let name = variable.name.as_str().to_ascii_uppercase();
-            values
-                .extend(variable.value.as_ref().filter(|_| OF_CLIENT.iter().any(|word| name.contains(word))));
+            values.extend(variable.value.as_ref().filter(|_| contains_any(&name, &OF_CLIENT)));
         }
     }
     values.into_iter().flat_map(holes).map(|hole| cx.sources.line(hole)).collect()

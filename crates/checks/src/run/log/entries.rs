@@ -1,5 +1,6 @@
 //! Splits a log by container, and each part into entries: a line with a level, and the lines that follow it, such as a stack trace.
 
+use reading::words::starts_with_any;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
@@ -127,10 +128,7 @@ fn level(line: &str) -> Option<Level> {
         [b'%', b'0'..=b'3', b'|', ..] => return Some(Level::Error),
         [b'%', b'4', b'|', ..] => return Some(Level::Warning),
         [b'%', b'5'..=b'7', b'|', ..] => return Some(Level::Info),
-        _ if ["Exception in thread", "Error:", "Error response"]
-            .iter()
-            .any(|start| line.starts_with(start)) =>
-        {
+        _ if starts_with_any(line, &["Exception in thread", "Error:", "Error response"]) => {
             return Some(Level::Error);
         }
         _ => {}

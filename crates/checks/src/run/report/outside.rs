@@ -2,7 +2,6 @@
 
 use crate::base::prelude::*;
 use knowledge::kafka::jaas;
-use reading::words::ends_with_any;
 
 /// Something that is not in the configuration files.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -8,7 +8,6 @@ use crate::base::prelude::*;
 use crate::base::wording::supply;
 use crate::rules::identity::cluster_ids::{as_stored, comparable, effective};
 use knowledge::kafka::cluster_id::IdValue;
-use reading::words::contains_any;
 
 pub(super) const SPLIT: &str = "its nodes make up several quorums";
 

@@ -88,7 +88,7 @@ impl Code<'_> {
     fn texts(&mut self, reader: &mut Reader<'_>) -> &[Text] {
         self.texts.get_or_insert_with(|| {
             // A start script may pass settings on.
-            let is_code = |name: &str| by_name::FRAMEWORK_CODE.iter().any(|end| name.ends_with(end));
+            let is_code = |name: &str| ends_with_any(name, &by_name::FRAMEWORK_CODE);
             let all = self.all.get_or_init(|| reader.files.listed(&is_code));
             let own = path::all_below(all, self.folder).filter(|file| by_name::is_own(file, self.folder));
             own.filter_map(|file| code::read(reader, file)).collect()

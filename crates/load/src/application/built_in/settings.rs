@@ -98,7 +98,7 @@ impl Settings {
     /// Spring's default, if it has settings for Kafka, but nothing speaks of the brokers.
     pub(super) fn by_default(&self) -> Option<(Text, Text)> {
         let place = self.entries.iter().find(|e| e.key.as_str().starts_with("spring.kafka."))?.key.span();
-        let speaks = |name: &str| ["BOOTSTRAP", "BROKER"].iter().any(|word| plain(name).contains(word));
+        let speaks = |name: &str| contains_any(&plain(name), &["BOOTSTRAP", "BROKER"]);
         // The application may have a key of its own for them.
         let has_address =
             |e: &Entry| e.key.as_str().contains("kafka") && addresses(e.value.slice()).next().is_some();
@@ -156,8 +156,7 @@ fn variables(reader: &mut Reader<'_>, process: &Process) -> Option<Vec<(String, 
     let words = [&process.entrypoint, &process.command, &built.entrypoint, &built.command];
     let all = Vec::from_iter(words.into_iter().flatten().flat_map(|words| &words.words).cloned());
     let script = script::parse_argv(&all);
-    let changes =
-        |word: &str| ["-D", "--", "profile", "kafka", "config"].iter().any(|part| word.contains(part));
+    let changes = |word: &str| contains_any(word, &["-D", "--", "profile", "kafka", "config"]);
     // Such an image only shares the folder with the program that has these settings.
     let is_other =
         matches!(Reference::parse(built.base.as_str()).name, "node" | "python" | "postgres" | "mysql");
@@ -267,7 +266,7 @@ fn beside(reader: &Reader<'_>, name: &str, stem: &str) -> Vec<String> {
 
 /// Does a variable or a mounted file bring other settings?
 fn has_other_settings(process: &Process, variables: &[(String, String)]) -> bool {
-    let starts = |name: &str| OVERRIDING.iter().any(|start| name.to_ascii_uppercase().starts_with(start));
+    let starts = |name: &str| starts_with_any(&name.to_ascii_uppercase(), &OVERRIDING);
     if variables.iter().any(|(name, _)| name != PROFILE && starts(name)) {
         return true;
     }

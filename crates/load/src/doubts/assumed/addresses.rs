@@ -80,6 +80,6 @@ fn applies_cluster_by_url(command: &Command) -> bool {
     };
     let file = path::file_name(url.as_str().split('?').next().unwrap_or_default());
     file.contains("kafka")
-        && !["operator", "crd"].iter().any(|word| file.contains(word))
+        && !contains_any(file, &["operator", "crd"])
         && (command.has_word("apply") || command.has_word("create"))
 }

@@ -44,10 +44,7 @@ pub(super) fn find(search: &Search<'_>, budget: &Budget, doubts: &mut Doubts) {
 }
 
 fn runs_tool(script: &Script) -> bool {
-    script
-        .commands
-        .iter()
-        .any(|command| ["kafka", "kcat"].iter().any(|name| command.program().starts_with(name)))
+    script.commands.iter().any(|command| starts_with_any(command.program(), &["kafka", "kcat"]))
 }
 
 fn is_set(search: &Search<'_>, name: &str) -> bool {

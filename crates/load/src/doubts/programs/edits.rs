@@ -143,9 +143,7 @@ fn of_properties(notes: &mut Notes<'_>, script: &Script) {
 }
 
 fn is_for_server(file: &str) -> bool {
-    ["server", "broker", "controller", "kafka", "kraft"]
-        .iter()
-        .any(|word| path::file_name(file).starts_with(word))
+    starts_with_any(path::file_name(file), &["server", "broker", "controller", "kafka", "kraft"])
 }
 
 /// `sed s/9093/9094/ kafka.yaml | kubectl apply -f -`

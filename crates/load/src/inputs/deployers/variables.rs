@@ -8,7 +8,6 @@ use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
 use reading::dotenv;
 use reading::source::role_of;
-use reading::words::contains_any;
 
 /// Deployment tools read these variables, although no command names them.
 const READ_BY_TOOLS: [&str; 12] = [

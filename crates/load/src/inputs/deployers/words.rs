@@ -65,7 +65,7 @@ fn is_harmless(file: &str, line: &str) -> bool {
     let is_title = role_of(file) == Some(Role::Yaml)
         && (line.starts_with("name:") || line.trim_start().starts_with("- name:"));
     let line = line.trim_start_matches([' ', '-']);
-    is_title || HARMLESS_LINES.iter().any(|start| line.starts_with(start))
+    is_title || starts_with_any(line, &HARMLESS_LINES)
 }
 
 /// `TAG` for the line `TAG ?= 1.2` of a makefile.

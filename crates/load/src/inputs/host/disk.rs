@@ -222,7 +222,7 @@ impl<'d> Disk<'d> {
 
 fn is_usual(file: &str) -> bool {
     let name = path::file_name(file);
-    let is_for_jvm = ["jaas", "jvm", "krb5", "log4j"].iter().any(|part| name.contains(part));
+    let is_for_jvm = contains_any(name, &["jaas", "jvm", "krb5", "log4j"]);
     (is_for_jvm || by_name::is_env_file(file) || is_of_package(file))
         && !is_for_others(file)
         && !by_name::is_sample(file)

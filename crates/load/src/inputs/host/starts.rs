@@ -32,7 +32,7 @@ pub(super) fn add_unit(parts: &mut Parts, texts: &[Text]) {
         if matches!(key.as_str(), "Description" | "Documentation" | "Environment") {
             continue;
         }
-        let is_for_systemd = WITHOUT_RESTART.iter().any(|start| key.starts_with(start));
+        let is_for_systemd = starts_with_any(&key, &WITHOUT_RESTART);
         let takes = if is_for_systemd { Takes::NoRestart } else { Takes::Restart };
         let subject = Subject::UnitKey(key.to_string());
         // A command may have a password in any of its words.

@@ -11,7 +11,6 @@ use crate::shared::references::{is_in_name, variables_in};
 use model::Platform;
 use model::stage::Stages;
 use reading::container::MountSource;
-use reading::source::Kind;
 use reading::text::{Holes as _, fits};
 
 pub(super) struct Assignments<'a> {
@@ -124,9 +123,8 @@ impl<'a> Assignments<'a> {
 
     fn is_of_application(&self, file: &str) -> bool {
         let folder = path::parent(file);
-        let exists = |name: &str| self.reader.files.kind(&path::child(folder, name)) == Kind::File;
-        !self.folders.contains(folder)
-            && by_name::BUILD_FILES.into_iter().chain(by_name::COMPOSE_FILES).any(exists)
+        let has = |names: &[&str]| by_name::find_in(self.reader.files, folder, names).is_some();
+        !self.folders.contains(folder) && (has(&by_name::BUILD_FILES) || has(&by_name::COMPOSE_FILES))
     }
 }
 

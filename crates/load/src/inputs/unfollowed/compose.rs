@@ -11,7 +11,6 @@ use crate::shared::routines::PROJECT_NAME;
 use model::Platform;
 use reading::compose::{CommandLine, is_default_file};
 use reading::source::Kind;
-use reading::words::contains_any;
 use reading::words::is_listed;
 
 pub(super) const FILE_LIST: &str = "COMPOSE_FILE";

@@ -9,7 +9,6 @@ use std::sync::Arc;
 use super::statements::words;
 use crate::shared::prelude::*;
 use model::storage::disks::{DataDir, Disk};
-use reading::words::contains_any;
 use reading::words::is_listed;
 
 /// The words that make a line count although its path could be anybody's, such as `./data` or `/mnt`.

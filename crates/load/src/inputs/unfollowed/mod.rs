@@ -102,7 +102,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> (Un
 
 fn may_have_commands(file: &str) -> bool {
     let (name, extension) = (path::file_name(file), by_name::extension(file));
-    let is_for_people = ["CHANGELOG", "LICENSE", "NOTES", "README"].iter().any(|one| name.starts_with(one))
+    let is_for_people = starts_with_any(name, &["CHANGELOG", "LICENSE", "NOTES", "README"])
         || (by_name::is_sample(name) && !by_name::is_template(name) && !by_name::has_commands(name));
     let is_ours = name.trim_start_matches('.').starts_with("kraftlint")
         || file.split('/').any(|folder| matches!(folder, model::finished::FOLDER | "kafka-state"));

@@ -77,7 +77,7 @@ pub(super) fn items(run: &Run<'_, '_, '_>, host: usize, context: &Context, kind:
 
 fn concerns(name: &str, kind: &str) -> bool {
     let starts = |starts: &[&str]| starts.iter().any(|start| name.starts_with(start));
-    if FOR_RUNS.iter().any(|part| name.contains(part)) {
+    if contains_any(name, &FOR_RUNS) {
         return false;
     }
     if starts(&OF_OTHERS) {

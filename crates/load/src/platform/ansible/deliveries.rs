@@ -100,7 +100,7 @@ impl<'t> AnyTask<'t> {
         let words = self.words();
         let effect = if self.only_reads() {
             TaskEffect::Reads
-        } else if ["absent", "stopped", "unmounted"].iter().any(|state| words.contains(state)) {
+        } else if contains_any(&words, &["absent", "stopped", "unmounted"]) {
             TaskEffect::Removes
         } else if self.known == Some(Module::Edit) && words.contains("server.properties") {
             TaskEffect::EditsSettings

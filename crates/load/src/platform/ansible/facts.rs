@@ -9,7 +9,6 @@ use super::{data, rehearsal};
 use crate::shared::prelude::*;
 use reading::jinja::{self, Value};
 use reading::text::HOLE;
-use reading::words::ends_with_any;
 
 /// How deep `include_vars` is taken to look into a folder.
 const LEVELS: usize = 4;

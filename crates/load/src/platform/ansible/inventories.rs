@@ -79,7 +79,7 @@ fn may_be_ini(file: &str) -> bool {
 
 pub(super) fn has_usual_path(file: &str) -> bool {
     by_name::is_stage(path::file_name(file).trim_end_matches(".ini"))
-        || ["inventor", "hosts", "prod", "stag"].iter().any(|word| file.contains(word))
+        || contains_any(file, &["inventor", "hosts", "prod", "stag"])
 }
 
 /// The `[group]` for Kafka, or else the first one. A host follows it, where other programs have `key = value`. A file that is named

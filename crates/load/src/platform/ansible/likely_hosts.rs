@@ -179,7 +179,7 @@ fn id_lines(setup: &Setup) -> Vec<Span> {
     let mut places = Vec::new();
     for filled in setup.files.iter().filter_map(|file| file.contents.as_ref()) {
         for line in signs::lines(filled.text.as_str().as_bytes()) {
-            if ID_KEYS.iter().any(|key| line.text.contains(key)) {
+            if contains_any(line.text, &ID_KEYS) {
                 places.extend(filled.text.slice(line.place(line.text)).sources());
             }
         }

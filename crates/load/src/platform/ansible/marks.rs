@@ -163,7 +163,7 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
 }
 
 fn is_comment(line: &str) -> bool {
-    ["#", "//", "/*"].iter().any(|sign| line.trim_start().starts_with(sign))
+    starts_with_any(line.trim_start(), &["#", "//", "/*"])
         || reading::comment_signs::split(line.trim()).is_some()
 }
 

@@ -515,9 +515,8 @@ fn apply(
     let mut taken: HashSet<(usize, &str)> = HashSet::default();
     for Played { each, files, gives_nodes, .. } in results {
         for (host, machines) in each.iter_mut().enumerate() {
-            let has = |role: &str| {
-                machines.servers().any(|own| own.contains(role) || !ROLES.iter().any(|any| own.contains(any)))
-            };
+            let has =
+                |role: &str| machines.servers().any(|own| own.contains(role) || !contains_any(own, &ROLES));
             let roles = Vec::from_iter(ROLES.into_iter().filter(|role| has(role)).map(|role| (host, role)));
             if !roles.is_empty() && !roles.iter().any(|role| taken.contains(role)) {
                 taken.extend(roles);

@@ -55,7 +55,7 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
             let unit = units::add(reader, setup, file, &filled.text);
             scripts.push((Script::clone(&reader.script(unit)), file.chance));
             units.push(unit);
-        } else if [".container", ".sh"].iter().any(|ending| file.path.ends_with(ending)) {
+        } else if ends_with_any(&file.path, &[".container", ".sh"]) {
             let rendered = filled.text.to_file(&mut reader.sources);
             scripts.push((
                 script::parse_file(rendered, &file.path, filled.text.as_str().as_bytes()).without_messages(),

@@ -211,7 +211,7 @@ impl Programs {
 
 /// The text, if it is for a client. The values that `edits` may change are unknown.
 fn client_text(path: &str, filled: &Filled, edits: &[Traced]) -> Option<Traced> {
-    if path.ends_with(".yml") || path.ends_with(".yaml") {
+    if by_name::is_yaml(path) {
         let is_application = path::file_name(path).starts_with("application") && edits.is_empty();
         return is_application.then(|| filled.text.clone());
     }
@@ -222,7 +222,7 @@ fn client_text(path: &str, filled: &Filled, edits: &[Traced]) -> Option<Traced> 
     {
         return None;
     }
-    let has_name = by_name::PLAIN_SETTINGS.iter().any(|ending| path.ends_with(ending));
+    let has_name = ends_with_any(path, &by_name::PLAIN_SETTINGS);
     let is_plain = || signs::lines(filled.text.as_str().as_bytes()).all(|line| !line.text.ends_with('{'));
     let is_edited = |key: &str| edits.iter().any(|edit| edit.as_str().replace('\\', "").contains(key));
     (has_name && is_plain()).then(|| certain_text(filled, &parsed, is_edited))

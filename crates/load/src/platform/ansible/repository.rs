@@ -321,14 +321,13 @@ impl<'r, 'a> Repository<'r, 'a> {
     pub(super) fn leads_to(&mut self, goal: Goal, file: &str, home: &str, depth: usize) -> bool {
         self.once(goal, file, depth, |repository| {
             // Roles may have archives, too.
-            let is_text = by_name::ANSIBLE_TEXTS.iter().any(|ending| file.ends_with(ending))
-                || file.contains("templates/");
+            let is_text = ends_with_any(file, &by_name::ANSIBLE_TEXTS) || file.contains("templates/");
             let Some(Ok(text)) = is_text.then(|| repository.reader.files.read(file)) else { return false };
             if goal.is_in(file, &text) {
                 return true;
             }
             let (mut roles, mut files) = (Vec::new(), Vec::new());
-            if file.ends_with(".yml") || file.ends_with(".yaml") {
+            if by_name::is_yaml(file) {
                 match repository.value(file) {
                     // In a file that does not parse, any word may name a role or a file.
                     Value::Unknown
@@ -398,8 +397,7 @@ pub(super) fn may_configure_server(file: &str, text: &[u8]) -> bool {
     let name = path::file_name(file);
     let starts_containers =
         || signs::lines(text).any(|line| line.text == "services:" || line.text.ends_with("_container:"));
-    name.contains(".properties")
-        && ["server", "broker", "controller", "kafka", "kraft"].iter().any(|word| name.contains(word))
+    name.contains(".properties") && contains_any(name, &["server", "broker", "controller", "kafka", "kraft"])
         || signs::server_settings(text).is_some()
         || starts_containers()
             && signs::lines(text).any(|line| line.text.contains("image") && signs::says_kafka(line.text))
@@ -448,7 +446,7 @@ fn references(value: &Value, names_role: bool, roles: &mut Vec<String>, files: &
     for word in value.source().split([' ', '=', '"', '\'']) {
         if names_role {
             roles.push(word.to_owned());
-        } else if by_name::ANSIBLE_TEXTS.iter().any(|ending| word.ends_with(ending)) {
+        } else if ends_with_any(word, &by_name::ANSIBLE_TEXTS) {
             files.push(
                 word.rsplit_once("}}").map_or_else(|| word.to_owned(), |(_, rest)| format!("{HOLE}{rest}")),
             );

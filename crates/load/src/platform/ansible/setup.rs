@@ -86,9 +86,7 @@ impl Setup {
             }
         }
         for Shell { line, .. } in &self.commands {
-            if line.as_str().contains(path)
-                && ["sed ", ">>", "tee "].iter().any(|sign| line.as_str().contains(sign))
-            {
+            if line.as_str().contains(path) && contains_any(line.as_str(), &["sed ", ">>", "tee "]) {
                 edits.push(line.clone());
             }
         }

@@ -45,7 +45,7 @@ pub(super) fn add_playbook(repository: &mut Repository<'_, '_>, tasks: &str) -> 
 /// What the templates and tasks expect of an inventory. `None` if none of them fills in a node id.
 pub(super) fn expected(reader: &Reader<'_>) -> Option<Unlisted> {
     let mut expected = Unlisted::default();
-    for name in reader.files.listed(&|name| reading::words::ends_with_any(name, &by_name::ANSIBLE_TEXTS)) {
+    for name in reader.files.listed(&|name| ends_with_any(name, &by_name::ANSIBLE_TEXTS)) {
         let Ok(content) = reader.content(&name) else { continue };
         if memchr::memmem::find(content.bytes(), b"{{").is_none() {
             continue;

@@ -365,6 +365,6 @@ pub(super) fn is_set_by_ansible(name: &str) -> bool {
         "template_",
         "discovered_",
     ];
-    (STARTS.iter().any(|start| name.starts_with(start)) || matches!(name, "omit" | "vars" | "environment"))
+    (starts_with_any(name, &STARTS) || matches!(name, "omit" | "vars" | "environment"))
         && !matches!(name, "ansible_host" | "ansible_ssh_host")
 }

@@ -11,7 +11,6 @@ use reading::compose::{Problem, Project, Service};
 use reading::container::{OtherOption, VARIABLES_FROM};
 use reading::dotenv::{self, Dotenv};
 use reading::interpolate::{Unset, Value};
-use reading::words::ends_with_any;
 
 /// The examples of the missing env files of all nodes.
 #[derive(Default)]

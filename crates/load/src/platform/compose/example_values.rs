@@ -6,7 +6,6 @@ use super::nodes;
 use crate::shared::prelude::*;
 use knowledge::kafka::{cluster_id, placeholder};
 use knowledge::secret::is_secret_key;
-use reading::words::ends_with_any;
 
 /// The value of a variable in an example, with a hole for each placeholder.
 pub(super) fn without_placeholders(name: &str, value: &Text) -> Text {
@@ -31,7 +30,7 @@ fn is_placeholder(name: &str, value: &str) -> bool {
     value.is_empty()
         || is_secret_key(name)
         || placeholder::is_blanked(value)
-        || ["/path/to", "path/to/", "/your/"].iter().any(|words| value.contains(words))
+        || contains_any(value, &["/path/to", "path/to/", "/your/"])
         || ends_with_any(name, &nodes::IDS)
         || name.ends_with("CLUSTER_ID") && cluster_id::canonical(value).is_err()
 }

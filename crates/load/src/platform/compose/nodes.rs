@@ -4,7 +4,6 @@ use crate::shared::prelude::*;
 use knowledge::image;
 use knowledge::neighbour::variables::is_message_size_limit;
 use reading::compose::{Project, Purpose, Service};
-use reading::words::{contains_any, ends_with_any};
 
 pub(super) const IDS: [&str; 2] = ["NODE_ID", "BROKER_ID"];
 pub(super) const VOTERS: [&str; 2] = ["VOTERS", "QUORUM_BOOTSTRAP_SERVERS"];

@@ -79,7 +79,7 @@ pub(super) fn compose_templates(
 }
 
 fn is_template(name: &str) -> bool {
-    [".tpl", ".tmpl", ".template", ".in", ".envsubst"].iter().any(|end| name.ends_with(end))
+    ends_with_any(name, &[".tpl", ".tmpl", ".template", ".in", ".envsubst"])
 }
 
 /// The folder whose files a script works with.

@@ -50,7 +50,7 @@ impl<'m> Everywhere<'m> {
     ) -> Everywhere<'m> {
         let is_sample = |object: &Object| {
             let name = path::file_name(reader.sources.name(object.file()));
-            ["example.", "sample.", "template."].iter().any(|word| name.contains(word))
+            contains_any(name, &["example.", "sample.", "template."])
         };
         let applied = objects.applied(&reader.sources).map(|(_, object)| object);
         let external = applied.clone().filter(|object| object.is("ExternalSecret"));

@@ -265,7 +265,7 @@ fn mounts_files(process: &Process, official: Option<&Facts>) -> bool {
     process.mounts.iter().any(|mount| {
         !matches!(mount.source, MountSource::Content(_))
             && !process.empty_folders.iter().any(|folder| folder.as_str() == mount.target.as_str())
-            && PARTS.iter().any(|part| mount.target.as_str().contains(part))
+            && contains_any(mount.target.as_str(), &PARTS)
             && !certificate::is_store(mount.target.as_str())
             && official.is_none_or(|image| may_read_from(image, mount.path()))
     })

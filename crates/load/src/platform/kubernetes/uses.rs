@@ -43,6 +43,5 @@ pub(super) fn may_be_for_nodes(file: &[u8]) -> bool {
         ["kafka.strimzi.io/", "platform.confluent.io/", "process.roles", "PROCESS_ROLES", "_LISTENERS"];
     let is_server =
         |(key, value): (&str, &str)| (key.ends_with("image") || key == "app") && signs::names_server(value);
-    signs::lines(file)
-        .any(|line| SIGNS.iter().any(|sign| line.text.contains(sign)) || line.pair().is_some_and(is_server))
+    signs::lines(file).any(|line| contains_any(line.text, &SIGNS) || line.pair().is_some_and(is_server))
 }

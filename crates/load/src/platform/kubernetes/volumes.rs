@@ -101,7 +101,7 @@ impl<'m> Mounted<'m> {
             let mut files = secret.root.pairs("stringData");
             for (key, value) in secret.root.pairs("data") {
                 let is_overridden = files.iter().any(|(own, _)| own.as_str() == key.as_str());
-                if !is_overridden && ["jaas", ".conf"].iter().any(|part| key.as_str().contains(part)) {
+                if !is_overridden && contains_any(key.as_str(), &["jaas", ".conf"]) {
                     files
                         .extend(decoded(value.as_str()).map(|text| (key, Text::decoded(text, value.span()))));
                 }

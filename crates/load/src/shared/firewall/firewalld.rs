@@ -126,7 +126,7 @@ impl Call<'_> {
                 "--runtime-to-permanent" => vec![Change::Save],
                 "--set-default-zone" => vec![Change::DefaultZone(value.to_owned()), Change::Use],
                 "--zone" | "-q" => Vec::new(),
-                _ if HARMLESS.iter().any(|part| option.contains(part)) => Vec::new(),
+                _ if contains_any(option, &HARMLESS) => Vec::new(),
                 _ => vec![Change::unknown(self.place)],
             },
         }

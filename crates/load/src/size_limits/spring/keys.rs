@@ -10,7 +10,6 @@ use crate::size_limits::mentions;
 use crate::size_limits::owner::Owner;
 use knowledge::neighbour::variables::bare;
 use model::size_limits::ForeignKey;
-use reading::words::starts_with_any;
 
 /// What becomes of a key in the files or variables of an application.
 pub(crate) enum KeyUse {

@@ -5,7 +5,6 @@ use crate::shared::prelude::*;
 use crate::shared::program::Entry;
 use knowledge::neighbour::variables::bare;
 use reading::compose::{Build, Start, Starts};
-use reading::words::starts_with_any;
 
 const ACTIVE: &str = "spring.profiles.active";
 

@@ -127,7 +127,7 @@ impl<'t> Sections<'t> {
         let is_tag = line.text.starts_with([STATEMENT, tags::VALUE]) && !line.text.ends_with(':');
         let is_outside = !is_tag && self.indentation.is_some_and(|first| indentation < first);
 
-        let is_command = ["echo ", "printf ", "sed "].iter().any(|command| line.text.contains(command));
+        let is_command = contains_any(line.text, &["echo ", "printf ", "sed "]);
         let target = line.text.rsplit(' ').next().filter(|last| is_command && !last.contains('='));
         let target = target.unwrap_or_default();
 

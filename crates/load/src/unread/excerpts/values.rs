@@ -88,7 +88,7 @@ fn in_field(line: Line<'_>) -> Option<Range<usize>> {
 /// The value at the start of `rest`, if it ends there.
 fn literal(line: Line<'_>, rest: &str, is_edit: bool) -> Option<Range<usize>> {
     // In Terraform's own language, text without quotes is an expression.
-    if ["var.", "local.", "each.", "count."].iter().any(|start| rest.starts_with(start)) {
+    if starts_with_any(rest, &["var.", "local.", "each.", "count."]) {
         return None;
     }
 

@@ -7,7 +7,7 @@ use model::Deployed;
 pub(crate) fn may_exist(cx: &Context<'_>, from: ProcessRef, name: &str) -> bool {
     let mut aliases = cx.model.process(from).into_iter().flat_map(|process| &process.instance.extra_hosts);
     aliases.any(|(alias, _)| alias.as_str() == name)
-        || ["-kafka-bootstrap", "-connect-api"].iter().any(|of_strimzi| name.ends_with(of_strimzi))
+        || ends_with_any(name, &["-kafka-bootstrap", "-connect-api"])
         || is_defined(cx, from, name)
 }
 

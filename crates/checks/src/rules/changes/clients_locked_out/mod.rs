@@ -91,7 +91,7 @@ fn is_local_name(node: &Node, host: &str) -> bool {
 }
 
 fn is_for_clients(listener: &str) -> bool {
-    ["CLIENT", "EXTERNAL", "OUTSIDE", "PUBLIC"].iter().any(|word| listener.contains(word))
+    contains_any(listener, &["CLIENT", "EXTERNAL", "OUTSIDE", "PUBLIC"])
 }
 
 fn is_inter_broker(node: &Node, listener: &str) -> bool {

@@ -69,7 +69,7 @@ impl<'m> Peer<'m> {
         all.extend(Networks::of(self.model, node).into_iter().flat_map(|own| own.keys).map(String::as_str));
         all.extend(node.jaas.as_ref().map(|file| file.text().as_str()));
         for setting in node.settings.iter() {
-            if PARTS.iter().any(|part| setting.key().contains(part)) {
+            if contains_any(setting.key(), &PARTS) {
                 all.extend([setting.key(), setting.value.as_str()]);
             }
         }

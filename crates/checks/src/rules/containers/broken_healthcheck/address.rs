@@ -43,8 +43,7 @@ pub(super) fn from_outside(cx: &Context<'_>, checked: &Checked<'_>, port: &Text)
 
     // Another program beside it may listen there, or an exporter of metrics in Kafka itself.
     let may_open = |variable: &Variable| {
-        let is_of_java =
-            ["OPTS", "ARGS", "JMX", "JAVA"].iter().any(|part| variable.name.as_str().contains(part));
+        let is_of_java = contains_any(variable.name.as_str(), &["OPTS", "ARGS", "JMX", "JAVA"]);
         is_of_java
             && variable.value.as_ref().is_none_or(|value| value.as_str().contains(port.as_str().trim()))
     };
@@ -276,8 +275,7 @@ pub(super) fn not_on_loopback(checked: &Checked<'_>, test: &Words) -> Option<Fin
     {
         return None;
     }
-    let word =
-        test.words.iter().find(|word| LOOPBACK.iter().any(|address| word.as_str().contains(address)))?;
+    let word = test.words.iter().find(|word| contains_any(word.as_str(), &LOOPBACK))?;
 
     let message =
         format!("{checked} connects to localhost, but Kafka only listens on the container's own address");

@@ -205,7 +205,7 @@ fn fixed_folder(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Find
     }
     let is_certificates = |m: &&Mount| {
         let target = m.target.as_str().to_ascii_lowercase();
-        ["cert", "ssl", "tls", "keystore", "truststore"].iter().any(|word| target.contains(word))
+        contains_any(&target, &["cert", "ssl", "tls", "keystore", "truststore"])
     };
     let mount = process.mounts.iter().find(is_certificates)?;
     let message =

@@ -8,9 +8,8 @@ use knowledge::script::Edit;
 pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
         let starts = !script.actions.server_starts().is_empty();
-        let is_kafkas = |edit: &&Edit| {
-            starts || ["kafka", "server.properties"].iter().any(|word| edit.file.as_str().contains(word))
-        };
+        let is_kafkas =
+            |edit: &&Edit| starts || contains_any(edit.file.as_str(), &["kafka", "server.properties"]);
         let edits = script.actions.edits();
         for finding in edits
             .iter()

@@ -84,8 +84,8 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
             unknown_image || image_facts(n).has_own_keys
         });
         // An env file often has the variables of applications, too.
-        let is_shared = setting.origin == Origin::EnvFile
-            && ["producer.", "consumer.", "group."].iter().any(|start| key.starts_with(start));
+        let is_shared =
+            setting.origin == Origin::EnvFile && starts_with_any(key, &["producer.", "consumer.", "group."]);
         if others || is_shared || !is_own_space(key) || owner.node.is_none() {
             return None;
         }

@@ -9,7 +9,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         for (key, _) in &topic.configs {
             let Some(name) = key.known().map(str::trim) else { continue };
             // Other makers of brokers have settings of their own, such as confluent.placement.constraints.
-            let is_foreign = ["confluent.", "redpanda."].iter().any(|maker| name.starts_with(maker));
+            let is_foreign = starts_with_any(name, &["confluent.", "redpanda."]);
             if name.is_empty() || is_foreign || catalog::known_in(Scope::Topic, name) != 0 {
                 continue;
             }

@@ -25,9 +25,9 @@ fn judge(logstash: &Neighbour, plugin: &Link<'_>) -> Option<Finding> {
         return None;
     }
     // KL808 reports a login for another mechanism.
-    if get("sasl.jaas.config").is_some_and(|login| {
-        ["PlainLoginModule", "ScramLoginModule"].iter().any(|module| login.value.as_str().contains(module))
-    }) {
+    if get("sasl.jaas.config")
+        .is_some_and(|login| contains_any(login.value.as_str(), &["PlainLoginModule", "ScramLoginModule"]))
+    {
         return None;
     }
     let (place, label, other) = match mechanism {

@@ -89,7 +89,7 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> 
 /// One of the usual converters with a typo, or in the wrong one of Kafka's packages; or a serializer. No image has such a converter.
 fn no_converter(class: &Text) -> Option<Finding> {
     let name = class.known().map(str::trim).filter(|name| is_name(name) && !CONVERTERS.contains(name))?;
-    let is_known = ["org.apache.kafka.", "io.confluent.kafka."].iter().any(|start| name.starts_with(start));
+    let is_known = starts_with_any(name, &["org.apache.kafka.", "io.confluent.kafka."]);
     if is_known
         && let Some(format) = ["Serializer", "Deserializer"].iter().find_map(|end| name.strip_suffix(end))
     {
@@ -141,8 +141,7 @@ pub(super) fn is_untouched(neighbour: &Neighbour, process: &Process) -> bool {
         {
             return true;
         }
-        PARTS.iter().any(|part| target.contains(part))
-            && (!target.starts_with("/etc/") || target.contains("jar"))
+        contains_any(target, &PARTS) && (!target.starts_with("/etc/") || target.contains("jar"))
     };
     process.build.is_none()
         && process.command.is_none()

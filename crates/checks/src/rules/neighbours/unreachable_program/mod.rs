@@ -278,8 +278,8 @@ fn is_in_browser(process: &Process) -> bool {
 fn asked<'m>(cx: &WholeRun<'m>, at: ProcessRef, process: &'m Process) -> Vec<(&'m str, Url<'m>)> {
     // Several services often share an env file, and a database, say, reads nothing of it that is for Kafka.
     let image = process.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).name);
-    let is_bystander = process.build.is_none()
-        && (cx.model.node_of(at).is_some() || SERVERS.iter().any(|server| image.starts_with(server)));
+    let is_bystander =
+        process.build.is_none() && (cx.model.node_of(at).is_some() || starts_with_any(image, &SERVERS));
     // Only Confluent Server asks the registry.
     let is_plain = |node: &Node| node.image_known && node.image.family != Family::ConfluentServer;
     // Kafka's own converters need no registry.
@@ -320,7 +320,7 @@ fn asked<'m>(cx: &WholeRun<'m>, at: ProcessRef, process: &'m Process) -> Vec<(&'
     let words = process.actions().operands();
     let counts = |name: &str| {
         let name = name.to_ascii_uppercase();
-        !NOT_ASKED.iter().any(|part| name.contains(part))
+        !contains_any(&name, &NOT_ASKED)
     };
     variables
         .chain(files)

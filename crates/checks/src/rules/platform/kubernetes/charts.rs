@@ -2,7 +2,6 @@
 
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
-use reading::words::ends_with_any;
 
 /// No chart has deeper values.
 const MAX_NESTING: usize = 16;

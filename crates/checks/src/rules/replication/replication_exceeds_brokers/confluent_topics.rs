@@ -55,12 +55,7 @@ fn not_set(brokers: &Brokers<'_>, node: &Node) -> Option<Finding> {
     let keys: Vec<&str> = missing.iter().map(|(key, _)| *key).collect();
     let names: Vec<String> = keys.iter().map(|key| spelled(node, key)).collect();
     let topics: Vec<&str> = missing.iter().map(|(_, topic)| *topic).collect();
-    let (verb, defaults) = if keys.len() == 1 { ("is", "its default is") } else { ("are", "the default is") };
-    let message = format!(
-        "{} {verb} not set; {defaults} 3, but the cluster has {}",
-        join_names(&keys),
-        brokers.describe()
-    );
+    let message = super::message_for_defaults(&keys, brokers);
     // Without its license topic, the broker stops after ten minutes (`confluent.license.topic.create.timeout.ms`).
     let stops = keys.first()? == &LICENSE;
     let effect =

@@ -205,12 +205,7 @@ fn not_set(
         .map(|((key, ..), _)| *key)
         .filter(|k| *k != SHARE || *severity == Severity::Info)
         .collect();
-    let (verb, defaults) = if keys.len() == 1 { ("is", "its default is") } else { ("are", "the default is") };
-    let message = format!(
-        "{} {verb} not set; {defaults} 3, but the cluster has {}",
-        join_names(&keys),
-        brokers.describe()
-    );
+    let message = message_for_defaults(&keys, brokers);
     let (advice, fix) = advice(cx, brokers, brokers.nodes.iter().copied(), &keys);
     let mut finding = Finding::new(Code::KL310, first.anchor, message)
         .label(format!("the node {first} uses the default"))
@@ -277,4 +272,10 @@ fn with_harm(finding: Finding) -> Finding {
         return finding.harm(Damage::UnusableIfOnAll("new topics cannot be created without more brokers"));
     }
     finding
+}
+
+/// The message for replication factors that are left at their default of 3.
+fn message_for_defaults(keys: &[&str], brokers: &Brokers<'_>) -> String {
+    let (verb, defaults) = if keys.len() == 1 { ("is", "its default is") } else { ("are", "the default is") };
+    format!("{} {verb} not set; {defaults} 3, but the cluster has {}", join_names(keys), brokers.describe())
 }

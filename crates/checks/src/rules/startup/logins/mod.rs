@@ -267,7 +267,7 @@ fn may_have_own_module(cx: &OneNode<'_>, login: &Setting) -> bool {
         return false;
     }
     let may_have_jars = |mount: &Mount| {
-        reading::words::contains_any(mount.target.as_str(), &[".jar", "lib", "/java"])
+        contains_any(mount.target.as_str(), &[".jar", "lib", "/java"])
             && !mount.target.as_str().starts_with("/var/")
     };
     let Some(process) = cx.process_of(node) else { return true };
@@ -311,6 +311,5 @@ fn is_option(name: &str) -> bool {
 /// Whether the options may set a JAAS file. An option that begins with `@` is a file with further options.
 fn may_name_file(options: &Text) -> bool {
     let text = options.as_str();
-    options.slice().has_hole()
-        || ["login.config", "java.security.properties", "@"].iter().any(|part| text.contains(part))
+    options.slice().has_hole() || contains_any(text, &["login.config", "java.security.properties", "@"])
 }

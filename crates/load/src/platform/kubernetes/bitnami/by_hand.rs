@@ -80,7 +80,7 @@ fn fits_chart(name: &str, values: &Value) -> bool {
 }
 
 fn has_setting(text: &str) -> bool {
-    ["replication.factor", "message.max.bytes", "insync.replicas"].iter().any(|part| text.contains(part))
+    contains_any(text, &["replication.factor", "message.max.bytes", "insync.replicas"])
 }
 
 fn is_key_of(section: &str, key: &str) -> bool {

@@ -53,8 +53,8 @@ fn in_tree(tree: &Tree) -> Vec<Slip> {
     let end = source.get(at..).and_then(|rest| rest.find('\n')).map_or(source.len(), |length| at + length);
     let before = source.get(..end).unwrap_or(source);
     let mut near = before.rsplit('\n').take(2);
-    let has_tag = |line: &str| TAGS.iter().any(|tag| line.contains(tag));
-    let starts_with_tag = |line: &str| TAGS.iter().any(|tag| line.trim_start().starts_with(tag));
+    let has_tag = |line: &str| contains_any(line, &TAGS);
+    let starts_with_tag = |line: &str| starts_with_any(line.trim_start(), &TAGS);
     if near.any(has_tag) || before.lines().any(starts_with_tag) { Vec::new() } else { vec![error] }
 }
 

@@ -70,7 +70,7 @@ fn address_at(key: &str, text: &Text, end: usize) -> Option<StrimziClient> {
         address: text.slice().range(start..text.as_str().len() - behind.len()).to_text(),
         cluster: before.get(start..)?.to_owned(),
         port,
-        is_bootstrap: ["bootstrap", "broker", "kafka.server"].iter().any(|word| keys.contains(word)),
+        is_bootstrap: contains_any(&keys, &["bootstrap", "broker", "kafka.server"]),
         resource: None,
     })
 }

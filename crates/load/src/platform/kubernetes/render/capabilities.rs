@@ -36,7 +36,7 @@ pub(super) fn unanswered(reader: &Reader<'_>, package: &Package, printed: &HashS
     for text in asking.map(|file| template::whole(&reader.sources, file)) {
         let lines = template::lines(text.file(), text.as_str());
         for (name, body) in template::definitions(&lines) {
-            let asks = body.iter().flatten().any(|part| QUESTIONS.iter().any(|one| part.text.contains(one)));
+            let asks = body.iter().flatten().any(|part| contains_any(part.text, &QUESTIONS));
             questions.extend(asks.then(|| format!("\"{name}\"")));
         }
     }

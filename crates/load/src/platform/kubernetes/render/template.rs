@@ -168,8 +168,7 @@ impl<'o, 't> Outline<'o, 't> {
                 _ if !is_alive => {}
                 [.., last]
                     if last.is_action
-                        && (printed.len() == 1
-                            || ["indent", "toYaml"].iter().any(|word| last.text.contains(word))) =>
+                        && (printed.len() == 1 || contains_any(last.text, &["indent", "toYaml"])) =>
                 {
                     if printed.len() > 1 {
                         self.print(
