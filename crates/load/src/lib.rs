@@ -4,7 +4,7 @@ mod options;
 
 mod shared;
 
-mod caveats;
+mod partial_input;
 
 mod discover;
 
@@ -16,7 +16,7 @@ mod container;
 
 mod host;
 
-mod finished;
+mod saved_nodes;
 
 mod setup_scripts;
 
@@ -27,13 +27,13 @@ mod unknown_variables;
 
 mod application;
 
-mod paths;
+mod referenced_paths;
 
 mod unread;
 
 mod group;
 
-mod account;
+mod overlooked_nodes;
 
 mod commands;
 
@@ -43,14 +43,14 @@ mod test_data;
 
 mod size_limits;
 
-mod handling;
+mod deploy_effects;
 
-mod inputs;
+mod node_inputs;
 
-mod state;
+mod saved_state;
 
-mod stages;
+mod phases;
 
 pub use options::{Local, Options};
-pub use stages::load;
+pub use phases::load;
 pub use test_data::is_in_data_folder;

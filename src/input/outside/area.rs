@@ -108,13 +108,17 @@ impl Area {
     /// The files that may go on top of the `targets` without naming them, as an overlay or an env file does.
     fn files_beside(&self, scope: &Scope, targets: &[String]) -> Vec<&str> {
         let folders = HashSet::from_iter(targets.iter().map(|file| path::parent(file)));
-        let named = scope.roots.iter().filter(|root| is_yaml(root)).chain(&scope.settings.compose.files);
+        let named = scope
+            .roots
+            .iter()
+            .filter(|root| by_name::is_read_as_yaml(root))
+            .chain(&scope.settings.compose.files);
         let of_named = HashSet::from_iter(named.filter_map(|file| self.folder_of_root(file)));
 
         let is_beside = |file: &&str| {
             let is_below_named =
                 path::folders_above(file).take(OVERLAY_DEPTH).any(|folder| of_named.contains(folder));
-            folders.contains(path::parent(file)) || is_below_named && is_yaml(file)
+            folders.contains(path::parent(file)) || is_below_named && by_name::is_read_as_yaml(file)
         };
         self.unread_names().filter(is_beside).collect()
     }
@@ -139,10 +143,6 @@ fn for_all_clusters(settings: &Settings) -> Settings {
     all.compose.profiles.clear();
     all.compose.env_files.clear();
     all
-}
-
-fn is_yaml(name: &str) -> bool {
-    role_of(name) == Some(Role::Yaml)
 }
 
 fn may_start_cluster(name: &str) -> bool {

@@ -50,6 +50,11 @@ pub fn is_yaml(file: &str) -> bool {
     matches!(extension(file), "yml" | "yaml")
 }
 
+/// Whether the file is parsed as YAML. Unlike [`is_yaml`], that includes upper case and the `user-data` of cloud-init.
+pub fn is_read_as_yaml(file: &str) -> bool {
+    role_of(file) == Some(Role::Yaml)
+}
+
 /// Whether the name ends in `.sh`. [`is_shell`] also looks at the shebang.
 pub fn is_sh(file: &str) -> bool {
     file.ends_with(".sh")

@@ -5,7 +5,6 @@ use crate::doubts::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use model::doubts::KEYS;
-use reading::source::role_of;
 
 /// They only look at what they are given.
 const READERS: [&str; 10] = ["", "[", "[[", "curl", "egrep", "grep", "kafkacat", "kcat", "rg", "test"];
@@ -19,7 +18,9 @@ pub(super) fn in_script(notes: &mut Notes<'_>, script: &Script) {
     for command in script.commands.iter().filter(|command| !only_reads(command)) {
         match command.program() {
             "docker" | "docker-compose" | "helm" | "kubectl" | "kustomize" | "oc" | "podman" => {}
-            "sed" | "yq" | "perl" if command.texts().any(is_yaml) => yaml_editor(notes, command),
+            "sed" | "yq" | "perl" if command.texts().any(by_name::is_read_as_yaml) => {
+                yaml_editor(notes, command)
+            }
             _ if has_properties && command.hosts.is_empty() => {
                 set_keys(notes, &Whom::WithFile, command, None)
             }
@@ -56,13 +57,9 @@ fn only_reads(command: &Command) -> bool {
         || READERS.contains(&program)
 }
 
-fn is_yaml(file: &str) -> bool {
-    role_of(file) == Some(Role::Yaml)
-}
-
 /// It only concerns the nodes of the files that it names.
 fn yaml_editor(notes: &mut Notes<'_>, command: &Command) {
-    for file in command.texts().filter(|word| is_yaml(word)).map(path::file_name) {
+    for file in command.texts().filter(|word| by_name::is_read_as_yaml(word)).map(path::file_name) {
         set_keys(notes, &Whom::All, command, Some(file));
         if command.mentions("replicas") {
             notes.add(Whom::All, Cause::Edit.may_change(Aspect::Count, command.span).workload(Some(file)));
@@ -86,7 +83,7 @@ fn new_keys(notes: &Notes<'_>, file: FileId, words: &[&str]) -> Vec<&'static str
 
 pub(super) fn in_tasks(notes: &mut Notes<'_>) {
     let reader = notes.reader;
-    for file in reader.sources.ids().filter(|file| is_yaml(reader.sources.name(*file))) {
+    for file in reader.sources.ids().filter(|file| by_name::is_read_as_yaml(reader.sources.name(*file))) {
         let edits_file = reader.mentions(file, &FOR_FILES) && reader.mentions(file, &[".properties"]);
         if edits_file || reader.mentions(file, &FOR_OBJECTS) {
             for tasks in Value::documents(&reader.yaml(file)).iter().filter(|root| !root.list().is_empty()) {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::exports::{Load, LoadKind};
 use super::folder::{Folder, is_on_host};
-use knowledge::script::makefile::{self, Line};
+use knowledge::script::makefile::{self, Assignment, Line};
 use knowledge::script::{self, Command};
 use reading::by_name;
 use reading::hash::HashMap;
@@ -140,17 +140,25 @@ impl SourcedFile {
             exports_all |= command.texts().eq(["set", "-a"]) || command.has_word("allexport");
             let is_exported = exports_all || command.program() == "export";
             let is_plain = is_plain_assignment(command) && reading != Reading::Filtered;
+            let of_make = assignment_of_make(&lines, command);
             for (name, value) in &command.assignments {
                 let literal = match reading {
                     _ if !is_plain => None,
-                    Reading::ByMake if has_quotes(bytes, name) => with_quotes(&lines, name),
+                    Reading::ByMake if has_quotes(bytes, name) => {
+                        of_make.as_ref().and_then(|own| literal(name, &own.value))
+                    }
                     Reading::AsWritten if has_quotes(bytes, name) => None,
                     _ => literal(name, value),
                 };
                 file.variables.push(SourcedVariable { name: name.to_string(), is_exported, literal });
             }
-            if let Some(name) = assigned_by_make(command) {
-                file.variables.push(SourcedVariable { name: name.to_owned(), is_exported, literal: None });
+            // `A = b` and `A ?= b` are no assignments for a shell.
+            if let Some(own) = of_make.filter(|_| command.assignments.is_empty()) {
+                file.variables.push(SourcedVariable {
+                    name: own.name.as_str().into(),
+                    is_exported,
+                    literal: None,
+                });
             }
         }
         file
@@ -168,24 +176,16 @@ fn literal(name: &Text, value: &Text) -> Option<Literal> {
     Some(Literal { value: text.to_owned(), places: [name.span().range(), value.span().range()] })
 }
 
-/// The value that make gives to the variable whose `name` is in one of these `lines`.
-fn with_quotes(lines: &[Line<'_>], name: &Text) -> Option<Literal> {
-    let position = lines.partition_point(|line| line.text.span().end <= name.span().start);
-    let found = makefile::assignment(lines.get(position)?.text)?;
-    literal(name, &found.value).filter(|_| found.name.span() == name.span())
+/// The assignment that make reads where `command` begins, among the `lines` of its file.
+fn assignment_of_make<'c>(lines: &[Line<'c>], command: &Command) -> Option<Assignment<'c>> {
+    let line = lines.get(lines.partition_point(|line| line.text.span().end <= command.span.start))?;
+    makefile::assignment(line.text).filter(|found| command.span.contains(found.name.span()))
 }
 
 /// Whether the value behind this `name` has quotes. Only a shell that reads the file itself removes them.
 fn has_quotes(bytes: &[u8], name: &Text) -> bool {
     let line = bytes.iter().skip(name.span().range().end).take_while(|byte| **byte != b'\n');
     line.copied().any(|byte| matches!(byte, b'"' | b'\''))
-}
-
-/// `A` in `A = b` and `export A ?= b`.
-fn assigned_by_make(command: &Command) -> Option<&str> {
-    let mut words = command.texts().skip_while(|word| *word == "export");
-    let name = words.next()?;
-    matches!(words.next()?, "=" | ":=" | "?=" | "+=").then_some(name)
 }
 
 fn loads_more(command: &Command) -> bool {

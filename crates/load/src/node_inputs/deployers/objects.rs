@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::inputs::fields::{self, is_among};
-use crate::inputs::files::Opener;
-use crate::inputs::unrelated::Unrelated;
+use crate::node_inputs::fields::{self, is_among};
+use crate::node_inputs::files::Opener;
+use crate::node_inputs::unrelated::Unrelated;
 use crate::platform::kubernetes::kustomize::{components, entries};
 use crate::platform::kubernetes::objects::{Object, Objects, is_kustomization};
 use crate::shared::prelude::*;

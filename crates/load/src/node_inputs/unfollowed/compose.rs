@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::statements::{Line, Statement, words};
 use super::variables::assignment;
 use super::wrappers::Wrappers;
-use crate::inputs::harmless::Harmless;
+use crate::node_inputs::harmless::Harmless;
 use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
 use model::Platform;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{add_file, is_for_others, paths_in, paths_of, starts};
-use crate::inputs::files::Opener;
+use crate::node_inputs::files::Opener;
 use crate::shared::prelude::*;
 use crate::shared::signs;
 use model::inputs::{Parts, Takes};
@@ -11,7 +11,7 @@ use reading::comments;
 use reading::source::is_cloud_config;
 
 /// The files that are not the settings of a node, by [setup](Model::setup).
-pub(in crate::inputs) struct Disk<'d> {
+pub(in crate::node_inputs) struct Disk<'d> {
     opener: &'d Opener<'d>,
     model: &'d Model,
     setups: HashMap<String, Setup>,
@@ -29,7 +29,7 @@ struct Setup {
 }
 
 impl<'d> Disk<'d> {
-    pub(in crate::inputs) fn new(opener: &'d Opener<'d>, model: &'d Model) -> Disk<'d> {
+    pub(in crate::node_inputs) fn new(opener: &'d Opener<'d>, model: &'d Model) -> Disk<'d> {
         let sources = &opener.reader.sources;
         let mut taken = HashSet::default();
         for node in &model.nodes {
@@ -56,7 +56,7 @@ impl<'d> Disk<'d> {
         Disk { opener, model, setups }
     }
 
-    pub(in crate::inputs) fn add(&self, node: &Node, parts: &mut Parts) {
+    pub(in crate::node_inputs) fn add(&self, node: &Node, parts: &mut Parts) {
         let mut texts = self.add_starts(node, parts);
         texts.extend(paths_of(node).map(str::to_owned));
 

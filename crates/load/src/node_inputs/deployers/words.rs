@@ -1,6 +1,6 @@
 //! The words of a script, a makefile or a pipeline that may decide what it does.
 
-use crate::inputs::harmless_options::{self, GAP};
+use crate::node_inputs::harmless_options::{self, GAP};
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
 use reading::comments;

@@ -3,13 +3,18 @@
 use std::collections::BTreeMap;
 
 use super::{add_file, add_marks, add_value, is_for_others, paths_of, starts};
-use crate::inputs::files::Opener;
+use crate::node_inputs::files::Opener;
 use crate::shared::delivery::{Delivery, Item};
 use crate::shared::prelude::*;
 use model::inputs::{self, Content, ENCRYPTED, Parts, Takes};
 use model::subject::Subject;
 
-pub(in crate::inputs) fn add(opener: &Opener<'_>, node: &Node, deliveries: &[Delivery], parts: &mut Parts) {
+pub(in crate::node_inputs) fn add(
+    opener: &Opener<'_>,
+    node: &Node,
+    deliveries: &[Delivery],
+    parts: &mut Parts,
+) {
     let sources = [node.anchor.file, opener.reader.sources.template_of(node.anchor.file)];
     let own_role = deliveries.iter().find(|one| sources.contains(&one.source)).map(|one| &one.role);
     let named: HashSet<&str> = paths_of(node).map(path::file_name).collect();

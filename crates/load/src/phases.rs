@@ -1,14 +1,14 @@
 //! The stages of loading, and why they run in this order.
 
-use crate::finished::Homes;
 use crate::options::Options;
 use crate::platform::{self, Platforms, kubernetes};
+use crate::saved_nodes::Homes;
 use crate::shared::names::Names;
 use crate::shared::prelude::*;
 use crate::{
-    account, application, caveats, commands, container, discover, doubts, group, handling, host, inputs,
-    paths, project_names, release, select, setup_scripts, size_limits, start_environments, state, test_data,
-    unknown_variables, unread,
+    application, commands, container, deploy_effects, discover, doubts, group, host, node_inputs,
+    overlooked_nodes, partial_input, project_names, referenced_paths, release, saved_state, select,
+    setup_scripts, size_limits, start_environments, test_data, unknown_variables, unread,
 };
 use model::finished::{Finished, View};
 use model::inferred::Inferred;
@@ -46,7 +46,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
         files.retain(|(_, file)| !manifests.rendered.inputs.contains(file) && !templates.contains(file));
     }
 
-    caveats::mark_deployments(&reader, &mut model);
+    partial_input::mark_deployments(&reader, &mut model);
 
     // Containers come before hosts: a file that a container mounts or runs is not also run on a host.
     let mut containers = container::read(&mut reader, &mut model, 0);
@@ -67,7 +67,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     // An image only counts on its own if no node is near it.
     let first_image = platform::add_lone_images(&mut reader, &mut model, &found.dockerfiles);
     container::read(&mut reader, &mut model, first_image);
-    caveats::mark_programs(&reader, &mut model);
+    partial_input::mark_programs(&reader, &mut model);
     selected.add_doubts(&reader.sources, &mut model);
     saved_nodes.apply(&mut reader, &mut model, view);
 
@@ -83,8 +83,8 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     application::read(&mut reader, &mut model, &containers.unknown);
 
     // What is missing or unread is known once every other stage has had its turn.
-    model.paths = paths::find(&mut reader, &model);
-    caveats::forget_missing_files(&reader, &mut model);
+    model.paths = referenced_paths::find(&mut reader, &model);
+    partial_input::forget_missing_files(&reader, &mut model);
     model.scripts.downloads = release::downloads(&reader, &model);
     let notes = reader.log.take_notes();
     model.unread = unread::find(&mut reader, &model, &other_files, &manifests, &unused_inventories, &notes);
@@ -104,11 +104,11 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
 
     Inferred::of_mut(&mut model).test_data = test_data::find(&reader, &model, &normalised, &found.named);
 
-    handling::find_erasures_at_start(&mut model);
+    deploy_effects::find_erasures_at_start(&mut model);
     if options.is_compared {
         let on_hosts = project_names::add(&reader, &mut model, &clusters, &found.files);
         platform::launch::add_deploys(&mut reader, &mut model, &on_hosts);
-        handling::collect(&reader, &mut model, &manifests.objects);
+        deploy_effects::collect(&reader, &mut model, &manifests.objects);
     }
     // The commands that start a project on a host are only known once it has its name.
     start_environments::add(&reader, &mut model);
@@ -116,11 +116,11 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     if options.is_for_plan {
         platform::base_images::collect(&mut reader, &mut model, &found.files);
         // No rule reads the inputs, and no file that is only among them becomes a source.
-        inputs::collect(&reader, &mut model, &manifests.objects, &found.files);
+        node_inputs::collect(&reader, &mut model, &manifests.objects, &found.files);
     }
 
     // Other files may have referred to them by now.
-    account::gitignored::report(&mut reader, &found.gitignored);
+    overlooked_nodes::gitignored::report(&mut reader, &found.gitignored);
     model.problems = std::mem::take(&mut reader.log.problems);
     let mut places = HashSet::default();
     model.left_out = std::mem::take(&mut reader.log.left_out);
@@ -129,8 +129,8 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     Inferred::of_mut(&mut model).contradictions = std::mem::take(&mut selected.contradictions);
     // Whatever has roles or voters, and is neither a node nor reported by now, was overlooked.
     Inferred::of_mut(&mut model).overlooked =
-        account::find_overlooked(&mut reader, &model, &manifests, &containers);
-    account::note_windows_scripts(&reader.sources, &model, &mut notes);
+        overlooked_nodes::find_overlooked(&mut reader, &model, &manifests, &containers);
+    overlooked_nodes::note_windows_scripts(&reader.sources, &model, &mut notes);
     unread::comments::add(&mut reader, &model);
     saved_nodes.notice_edits(&reader, &mut model);
     saved_nodes.close_gaps(&reader, &mut model);
@@ -143,7 +143,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
 
     // Doubts come last, so that they decide nothing else.
     commands::add(&reader, &mut model);
-    caveats::add_doubts(&reader, &mut model);
+    partial_input::add_doubts(&reader, &mut model);
     doubts::add(&mut reader, &mut model, &clusters, &manifests.objects);
     size_limits::add(&mut reader, &mut model, &clusters);
     unread::comments::add_rest(&mut reader, &mut model);
@@ -153,6 +153,6 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     // A state may be old, so it has no say in how the files are read.
     let mut loaded =
         Loaded { sources: reader.sources, notes, comments: reader.log.comments, model, clusters };
-    state::add(&mut loaded, options.states, reader.names.of_root(), options.earlier);
+    saved_state::add(&mut loaded, options.states, reader.names.of_root(), options.earlier);
     loaded
 }
