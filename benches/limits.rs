@@ -5,7 +5,7 @@
 
 #![allow(clippy::indexing_slicing, clippy::print_stdout)]
 
-#[path = "../testcases/harness/corruption.rs"]
+#[path = "../testcases/harness/invariants/corruption.rs"]
 mod corruption;
 
 use std::error::Error;

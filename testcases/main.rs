@@ -4,7 +4,7 @@
 //! `cargo test --test testcases -- pages::KL101` runs some of them. `INSTA_UPDATE=always` accepts the current
 //! snapshots, `UPDATE_DOCS=1` rewrites the examples in the README and the guides, `KRAFTLINT_CORPUS=DIR` adds
 //! the corpus. Only failures and a line for each group are printed; `--format pretty` names every test.
-//! Without a filter or `KRAFTLINT_TEST_ALL=1`, the invariants are tried on a sample (`harness/sample.rs`).
+//! Without a filter or `KRAFTLINT_TEST_ALL=1`, the invariants are tried on a sample (`harness/support/sample.rs`).
 
 // Here, a test fails by panicking.
 #![allow(
@@ -20,7 +20,7 @@ mod harness;
 use std::process::ExitCode;
 use std::time::Instant;
 
-use harness::{progress, sample, scratch};
+use harness::support::{progress, sample, scratch};
 use libtest_mimic::{Arguments, Conclusion, Trial};
 
 #[global_allocator]

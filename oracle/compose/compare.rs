@@ -2,7 +2,7 @@
 
 #![allow(clippy::expect_used, clippy::indexing_slicing, clippy::print_stdout, missing_docs)]
 
-#[path = "../../testcases/harness/projects.rs"]
+#[path = "../../testcases/harness/oracles/compose_projects.rs"]
 mod projects;
 
 use std::io::{BufRead, Write};

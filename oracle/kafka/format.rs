@@ -2,7 +2,7 @@
 
 #![allow(clippy::expect_used, clippy::indexing_slicing, clippy::print_stdout, missing_docs)]
 
-#[path = "../../testcases/harness/storage_tool.rs"]
+#[path = "../../testcases/harness/oracles/storage_tool.rs"]
 mod storage_tool;
 
 use std::io::{BufRead, Write};

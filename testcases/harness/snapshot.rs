@@ -6,9 +6,9 @@ use std::fmt::Write as _;
 
 use engine::diagnostic::Code;
 
-use super::case::Case;
-use super::run;
-use super::view::{View, text};
+use crate::harness::support::case::Case;
+use crate::harness::support::run;
+use crate::harness::support::view::{View, text};
 
 /// `json`, `terminal` and `exit_code` are those of a run over the case with `--hints`.
 pub(super) fn compare(case: &Case, json: &View, terminal: impl FnOnce() -> String, exit_code: i32) {

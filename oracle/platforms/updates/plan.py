@@ -1,4 +1,4 @@
-"""What kraftlint says about a change. testcases/harness/applied_changes.rs reads a plan in the same way."""
+"""What kraftlint says about a change. testcases/harness/oracles/applied_changes.rs reads a plan in the same way."""
 
 import json
 import pathlib

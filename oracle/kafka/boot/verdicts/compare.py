@@ -1,4 +1,4 @@
-"""Compares the verdicts of any build of kraftlint with the recording, as testcases/harness/verdicts.rs does."""
+"""Compares the verdicts of any build of kraftlint with the recording, as testcases/harness/oracles/verdicts.rs does."""
 
 import collections
 import json

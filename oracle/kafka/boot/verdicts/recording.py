@@ -32,7 +32,7 @@ class Fate:
     logs: dict[str, str]
 
     def verdict(self) -> str:
-        """testcases/harness/verdicts.rs derives the same."""
+        """testcases/harness/oracles/verdicts.rs derives the same."""
         if len(self.leaders) != 1 or not self.brokers:
             return "fails"
         joined = self.leaders + self.followers + self.brokers

@@ -1,6 +1,6 @@
 //! What Kafka itself needs around the starts and restarts of a plan, whatever the platform does for them.
 //!
-//! Real clusters have followed these commands; `testcases/harness/procedures.rs` names the recordings.
+//! Real clusters have followed these commands; `testcases/harness/oracles/procedures.rs` names the recordings.
 
 use super::command::argument;
 use super::downgrade::pinned_metadata_version;

@@ -4,7 +4,7 @@
 //! changes.
 //!
 //! Real clusters have followed the commands that reassign, unregister, format and add a controller; see
-//! `testcases/harness/procedures.rs`. The others are from Kafka's manual: "Modifying topics" in
+//! `testcases/harness/oracles/procedures.rs`. The others are from Kafka's manual: "Modifying topics" in
 //! `operations/basic-kafka-operations`, and the examples in `security/authorization-and-acls`.
 
 use super::command::{argument, explained};

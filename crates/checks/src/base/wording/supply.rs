@@ -1,6 +1,6 @@
 //! How the owner can supply a value that kraftlint does not know, and when that is not up to the owner.
 //!
-//! Advice is only given where it leads to an answer. `testcases/harness/supply/` follows each kind.
+//! Advice is only given where it leads to an answer. `testcases/harness/scenarios/supply/` follows each kind.
 
 use super::form::Form;
 use crate::base::diagnostic::supply::{NodeFiles, Step};

@@ -1,0 +1,155 @@
+//! The results of the images' own entrypoints for an environment (`oracle/images`) match those of `Facts::start`,
+//! and each image gets its own facts.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::fs;
+
+use engine::image::{
+    ConfigFile, Container, Environment, Family, IMAGES, LogDirs, Recognised, Started, of_family,
+};
+use engine::kafka::setting::{KafkaSettings, Origin, Setting};
+use engine::kafka::version::VersionSet;
+use libtest_mimic::Trial;
+use reading::compose::Variable;
+use reading::properties::{self, Property};
+use reading::source::{FileId, Span};
+use reading::text::{HOLE, Text};
+use serde_json::Value;
+
+use crate::harness::support::view::text;
+use crate::harness::support::{Complaints, case, trial};
+
+pub(super) fn trials() -> Vec<Trial> {
+    let tables = case::files_below(&case::root().join("testcases/oracle/images"));
+    let name = |path: &std::path::Path| format!("images::{}", path.file_stem().unwrap().to_string_lossy());
+
+    let mut trials = vec![
+        trial("images::the facts agree", facts_agree),
+        trial("images::no code asks the family for facts", no_facts_by_family),
+    ];
+    for path in tables {
+        trials.push(trial(name(&path), move |complaints| replay(&path, complaints)));
+    }
+    trials
+}
+
+fn facts_agree(complaints: &mut Complaints) {
+    for family in Family::NAMED {
+        complaints.equal("family", &family, &of_family(family).family);
+    }
+
+    let all = VersionSet::all();
+    for image in IMAGES {
+        let title = image.title;
+        let namesakes = IMAGES.iter().filter(|other| other.name() == image.name()).count();
+        complaints.check(image.is_kafka() && namesakes == 1, || format!("{title} needs its own name"));
+
+        let by_prefix = image.prefix.map(|prefix| format!("{prefix}LOG_DIRS"));
+        complaints.equal(&format!("log.dirs in {title}"), &by_prefix, &image.variable("log.dirs", all));
+
+        if image.prefix.is_some() && image.log_dirs != LogDirs::Overwritten {
+            let key = image.property(image.log_dirs_variable, all);
+            complaints.equal(&format!("log_dirs_variable of {title}"), &Some("log.dirs"), &key.as_deref());
+        }
+    }
+}
+
+/// Such code works for the images that have their own family, so no case notices that it fails for others.
+fn no_facts_by_family(complaints: &mut Complaints) {
+    const WRONG: [&str; 4] = [".family.", "= Family::Unknown", "image::start(", ".known = Known::default()"];
+
+    for package in ["model", "load", "checks"] {
+        for file in case::files_below(&case::root().join("crates").join(package).join("src")) {
+            let code = fs::read_to_string(&file).unwrap();
+            for wrong in WRONG.iter().filter(|wrong| code.contains(*wrong)) {
+                complaints.add(format!(
+                    "{}: `{wrong}` loses the image's own facts; see `image_facts`",
+                    file.display()
+                ));
+            }
+        }
+    }
+}
+
+fn replay(path: &std::path::Path, complaints: &mut Complaints) {
+    let table = fs::read_to_string(path).unwrap();
+    for line in table.lines() {
+        let case: Value = serde_json::from_str(line).unwrap();
+        // A container that stops has no properties.
+        if case.get("refused").is_some() {
+            continue;
+        }
+        let Some(real) = case["properties"].as_object() else { continue };
+
+        let started = start(&case);
+        complaints.check(started.is_server, || format!("{line}\n  is not a server"));
+
+        // A further line of a value may have placeholders, and then its key is unknown.
+        let is_line = |key: &str, value: &str| value.is_empty() && !key.contains('.');
+        let found = started.settings.iter().map(|s| (s.key(), s.value.as_str()));
+        let found: BTreeMap<&str, &str> = found.filter(|(key, value)| !is_line(key, value)).collect();
+        if real.contains_key("default") && real.len() == 1 {
+            let is_default = started.settings.iter().all(|s| s.origin == Origin::Image);
+            complaints.check(is_default, || format!("{line}\n  is not the default file: {found:?}"));
+            continue;
+        }
+
+        for (key, value) in real.iter().filter(|(key, value)| !is_line(key, text(value))) {
+            let fits = found.get(key.as_str()).is_some_and(|found| fits(found, text(value)));
+            complaints.check(fits, || format!("{line}\n  {key}: {:?}, not {value}", found.get(key.as_str())));
+        }
+        for key in found.keys().filter(|key| !real.contains_key(**key)) {
+            complaints.add(format!("{line}\n  {key} is too much"));
+        }
+    }
+}
+
+/// What [`image::start`] makes of the container.
+fn start(case: &Value) -> Started {
+    let anchor = Span { file: FileId(0), start: 0, end: 1 };
+    let at_anchor = |string: &str| Text::decoded(string, anchor);
+    let variable = |(name, value): (&String, &Value)| {
+        let (name, value) = (at_anchor(name), Some(at_anchor(text(value))));
+        Cow::Owned(Variable { name, value, from_file: false, listed: false, overrides: Vec::new() })
+    };
+    let mut environment = Environment::new(case["env"].as_object().unwrap().iter().map(variable));
+    for argument in case["args"].as_array().into_iter().flatten() {
+        let (name, value) = text(argument).split_once('=').unwrap();
+        environment.set(at_anchor(name), Some(at_anchor(value)), Origin::Override);
+    }
+    let Recognised { image, facts } = Recognised::of(&at_anchor(text(&case["image"])), &[]);
+    facts.start(Container {
+        family: image.family,
+        versions: image.versions,
+        anchor,
+        environment: &environment,
+        more_variables: None,
+        file: case.get("mounted").map(|file| config_file(&at_anchor(text(&file["server.properties"])))),
+        overrides: &[],
+    })
+}
+
+fn config_file(text: &Text) -> ConfigFile {
+    let parsed = properties::parse_text(text.slice());
+    let is_blank = parsed.properties.is_empty() && parsed.comments.is_empty();
+    let mut settings = KafkaSettings::default();
+    for Property { key: name, value, .. } in parsed.properties {
+        settings.set(Setting { name, mapped: None, value, origin: Origin::File, overrides: Vec::new() });
+    }
+    ConfigFile { settings, is_blank, incomplete: None }
+}
+
+/// True if `found` is consistent with `real`; its holes stand for any text.
+fn fits(found: &str, real: &str) -> bool {
+    let mut parts = found.split(HOLE);
+    let first = parts.next().unwrap_or_default();
+    let Some(mut rest) = real.strip_prefix(first) else { return false };
+    let mut open = false;
+    for part in parts {
+        open = true;
+        let Some(at) = rest.find(part) else { return false };
+        rest = &rest[at + part.len()..];
+    }
+    rest.is_empty() || open
+}

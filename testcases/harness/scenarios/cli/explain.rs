@@ -1,0 +1,395 @@
+//! `rules` and `explain`.
+
+use std::fs;
+use std::path::Path;
+
+use super::{Test, cluster, piped};
+use crate::harness::support::Complaints;
+use crate::harness::support::folders::empty;
+use crate::harness::support::run::{self, refused};
+
+pub(super) const TESTS: &[(&str, Test)] = &[
+    ("rules", rules),
+    ("explain", explain),
+    ("explain a key", explain_key),
+    ("explain in a large folder", large_folder),
+    ("explain a log", explain_log),
+    ("explain a log file", explain_file),
+    ("explain several logs", several_logs),
+    ("explain prefers what the files confirm", confirmed_causes),
+    ("explain the messages of tools and of Kubernetes", other_programs),
+    ("explain follows the address in a line", by_address),
+    ("explain follows the variable or the path in a line", by_variable_or_path),
+    ("explain starts from the verdict", from_verdict),
+    ("explain an error code alone", error_code),
+    ("explain the errors of other clients and of Docker", other_clients),
+    ("explain a size that is another protocol", other_protocol),
+];
+
+fn rules(c: &mut Complaints) {
+    let ran = run::run(&empty("rules"), &["rules"]);
+    c.equal("exit code", &0, &ran.code);
+    let told: Vec<&str> = ran.out.lines().filter_map(|l| l.split_whitespace().next()).collect();
+    let known: Vec<&str> = engine::diagnostic::code::META.iter().map(|m| m.id).collect();
+    c.equal("rules", &known, &told);
+    let listed = run::json(&run::run(&empty("rules"), &["rules", "--format", "json"])).0;
+    let codes: Vec<_> =
+        listed.as_array().into_iter().flatten().filter_map(|rule| rule["code"].as_str()).collect();
+    c.equal("rules as JSON", &known, &codes);
+}
+
+fn large_folder(c: &mut Complaints) {
+    let folder = empty("explain-large");
+    run::write(
+        &folder,
+        "live/server.properties",
+        "process.roles=broker\nnode.id=9\nlog.retention.ms=60000\n",
+    );
+    run::write(
+        &folder,
+        "archive/server.properties",
+        "process.roles=broker\nnode.id=8\nlog.retention.ms=70000\n",
+    );
+    c.lacks(&run::run(&folder, &["explain", "log.retention.ms"]).err, &["left out"]);
+
+    for number in 0..1_000 {
+        run::write(&folder, format!("archive/{number}.yml"), "a: b\n");
+    }
+    let bounded = run::run(&folder, &["explain", "log.retention.ms"]);
+    c.has(&bounded.err, &["these were left out: archive."]);
+    c.has(&bounded.out, &["60000"]);
+    c.lacks(&bounded.out, &["70000"]);
+    c.has(&run::run(&folder, &["explain", "INCONSISTENT_CLUSTER_ID"]).err, &["left out: archive."]);
+
+    let named = run::run(&folder, &["explain", "log.retention.ms", "."]);
+    c.has(&named.out, &["60000", "70000"]);
+    c.lacks(&named.err, &["left out"]);
+}
+
+fn explain_key(c: &mut Complaints) {
+    let folder = cluster("explain-key", "correct");
+    fs::write(
+        folder.join("server.properties"),
+        "process.roles=broker\nnode.id=9\nssl.keystore.password=geheim1\nlog.retention.ms=60000\n\
+         listener.name.tls.ssl.keystore.password=geheim2\n",
+    )
+    .unwrap();
+    let by_key = run::run(&folder, &["explain", "log.retention.ms"]);
+    c.equal("exit code", &0, &by_key.code);
+    c.has(
+        &by_key.out,
+        &[
+            "Server\n",
+            "The number of milliseconds to keep a log file",
+            "(LONG)",
+            "server.properties:4",
+            "60000",
+            "Not set by",
+            "#brokerconfigs_log.retention.ms",
+        ],
+    );
+    let by_variable = run::run(&folder, &["explain", "KAFKA_CFG_LOG_RETENTION_MS", "server.properties"]);
+    c.check(by_variable.out.starts_with("log.retention.ms\n"), || by_variable.out.clone());
+    let secret = run::run(&folder, &["explain", "ssl.keystore.password"]);
+    c.has(&secret.out, &["server.properties:3", "server.properties:5"]);
+    c.lacks(&secret.out, &["geheim"]);
+    refused(&run::run(&folder, &["explain", "log.dis"]), "did you mean `log.dir` or `log.dirs`?", c);
+    refused(&run::run(&folder, &["explain", "log.dirs", "no-such-folder"]), "no-such-folder", c);
+    let bare = empty("explain-key-bare");
+    c.equal("exit code beside nothing", &0, &run::run(&bare, &["explain", "log.dirs"]).code);
+    c.equal("exit code of a PATH with nothing", &3, &run::run(&bare, &["explain", "log.dirs", "."]).code);
+}
+
+fn explain(c: &mut Complaints) {
+    let folder = empty("explain");
+    let by_code = run::run(&folder, &["explain", "kl101"]);
+    c.equal("exit code", &0, &by_code.code);
+    c.equal("by name", &by_code.out, &run::run(&folder, &["explain", "duplicate-node-id"]).out);
+    c.has(&by_code.out, &["KL101", "duplicate-node-id", "error", "cannot-join", "What it finds"]);
+    refused(&run::run(&folder, &["explain", "duplicate-nod-id"]), "did you mean `duplicate-node-id`?", c);
+    for meta in engine::diagnostic::code::META {
+        let ran = run::run(&folder, &["explain", meta.id]);
+        let words = ran.out.split_whitespace().collect::<Vec<_>>().join(" ");
+        c.check(ran.code == 0 && words.contains(meta.summary), || {
+            format!("{}: {}{}", meta.id, ran.out, ran.err)
+        });
+        for mark in ["**", "](", "```", "\n#", "|---", "\u{1b}"] {
+            c.check(!ran.out.contains(mark), || format!("{} shows {mark:?}: {}", meta.id, ran.out));
+        }
+    }
+}
+
+fn explain_log(c: &mut Complaints) {
+    let folder = cluster("explain-log", "KL101");
+    let line = "[2026-12-18 10:11:12,345] ERROR Unable to register broker 2 because the controller returned error \
+                DUPLICATE_BROKER_REGISTRATION (kafka.server.BrokerLifecycleManager)";
+    let ran = run::run(&folder, &["explain", line]);
+    c.equal("exit code", &0, &ran.code);
+    c.has(
+        &ran.out,
+        &["error[KL101] host1/brokerbox and host2/brokerbox", "\n  KL608  ", "kraftlint explain KL101\n"],
+    );
+    let log = format!(
+        "kafka-1  | all is well\nkafka-2  | {line}\nkafka-1  | password=geheim UnknownHostException: x\n"
+    );
+    let piped = piped(&folder, &["explain", "-"], &log);
+    c.check(
+        piped.out.starts_with("kafka-2  | ") && piped.out.contains("\nkafka-1  | password=******"),
+        || piped.out.clone(),
+    );
+    let bare = empty("explain-log-bare");
+    let elsewhere = run::run(&bare, &["explain", line]).out;
+    c.has(&elsewhere, &["Usual causes:"]);
+    c.lacks(&elsewhere, &["In your files"]);
+    refused(&run::run(&bare, &["explain", "nothing is known about this"]), "an earlier error in the log", c);
+    refused(&run::run(&bare, &["explain", "bad value of log.dirs found"]), "`kraftlint explain log.dirs`", c);
+    refused(&run::run(&folder, &["explain", "nothing is known about this"]), "error in your files", c);
+    refused(&run::run(&folder, &["explain", "Unable", "to", "register"]), "put a line of a log in quotes", c);
+}
+
+fn explain_file(c: &mut Complaints) {
+    let folder = cluster("explain-file", "KL101");
+    let explain = |name: &str, bytes: &[u8]| {
+        fs::write(folder.join(name), bytes).unwrap();
+        run::run(&folder, &["explain", name])
+    };
+    let start = "[03:04:05] INFO the loader is still catching up because we still don't know the high water mark yet\r\n";
+    let healthy = explain("kafka.log", start.repeat(9).as_bytes());
+    c.equal("a healthy log", &(0, ""), &(healthy.code, healthy.out.as_str()));
+    c.has(
+        &healthy.err,
+        &[
+            "No errors and no known faults in these 9 lines",
+            "But your files have 1 problem",
+            "error KL101 at ",
+        ],
+    );
+
+    let log = format!("\u{feff}{start}[03:04:06] ERROR Another broker is registered with that broker id\r\n");
+    let utf16: Vec<u8> = log.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let broken = explain("from-powershell", &utf16).out;
+    c.check(broken.starts_with("[03:04:06] ERROR") && broken.contains("error[KL101]"), || broken.clone());
+
+    let log = format!(
+        "{start}[03:04:06] ERROR Error while accepting connection\njava.io.IOException: Too many open files\n"
+    );
+    let unknown = explain("kafka.log", log.as_bytes());
+    c.equal("exit code for an unknown error", &2, &unknown.code);
+    c.has(&unknown.out, &["Too many open files", "not known"]);
+    c.lacks(&unknown.out, &["KL"]);
+
+    refused(&explain("kafka.log.gz", b"\x1f\x8b\x08"), "is compressed", c);
+    refused(&run::run(&folder, &["explain", "gone.log"]), "cannot read gone.log", c);
+}
+
+fn several_logs(c: &mut Complaints) {
+    let folder = cluster("several-logs", "KL130");
+    run::write(&folder, "up.log", "INFO Kafka Server started\n");
+    run::write(&folder, "tls.txt", "ERROR PKIX path building failed\n");
+    run::write(&folder, "odd.txt", "ERROR The disk is on fire\n");
+    run::write(&folder, "server.log.1", "ERROR Unexpected error INCONSISTENT_CLUSTER_ID in VOTE response\n");
+
+    let ran = run::run(&folder, &["explain", "odd.txt", "tls.txt", "server.log.1", "up.log", "."]);
+    let titles = Vec::from_iter(ran.out.lines().filter_map(|line| line.strip_prefix("=== ")));
+    c.equal("order", &vec!["server.log.1 ===", "tls.txt ===", "odd.txt ===", "up.log ==="], &titles);
+    c.has(&ran.out, &["error[KL130]"]);
+    c.lacks(&ran.out, &["may be solved"]);
+    c.equal("exit code", &0, &ran.code);
+    c.equal("without a cause", &2, &run::run(&folder, &["explain", "odd.txt", "up.log"]).code);
+    refused(&run::run(&folder, &["explain", "up.log", "gone.log"]), "cannot read gone.log", c);
+
+    run::write(&folder, "a.log.properties", "node.id=1\n");
+    c.lacks(&run::run(&folder, &["explain", "tls.txt", "a.log.properties"]).out, &["==="]);
+}
+
+fn confirmed_causes(c: &mut Complaints) {
+    let folder = empty("confirmed-causes");
+    let service = "services:\n  bus:\n    image: apache/kafka:3.9.1\n    environment:\n      \
+                   KAFKA_PROCESS_ROLES: broker,controller\n      KAFKA_NUM_IO_THREADS: many\n";
+    run::write(&folder, "compose.yml", service);
+    let explain = |log| piped(&folder, &["explain", "-"], log).out;
+
+    let hidden = "If using process.roles, either controller.quorum.bootstrap.servers must contain the set \
+                  of bootstrap controllers or controller.quorum.voters must contain a parseable set";
+    c.has(&explain(hidden), &["error[KL604]"]);
+    c.has(&explain("ERROR Stopped\nx.PluginException: check 'num.io.threads'."), &["error[KL505]"]);
+    c.has(&explain("The plugin dislikes num.io.threads."), &["error[KL505]"]);
+    for log in ["INFO Read num.io.threads", "ERROR Stopped\nnum.io.threads = 1", "ERROR x.num.io.threads"] {
+        c.lacks(&explain(log), &["KL505"]);
+    }
+}
+
+fn other_programs(c: &mut Complaints) {
+    let folder = empty("other-programs");
+    let explain = |line: &str| run::run(&folder, &["explain", line]).out;
+    let unformatted = |folder| {
+        let question = "have you run `kafka-storage.sh` to format the directory?";
+        format!("No `meta.properties` found in {folder} ({question})")
+    };
+    let scram = "Authentication failed during authentication due to invalid credentials with SASL mechanism \
+                 SCRAM-SHA-512";
+    for (line, wanted) in [
+        ("error: argument --cluster-id/-t: expected one argument", "KL126"),
+        ("Broker 12 only supports versions 1-19", "still registered"),
+        ("reason: OOMKilled", "KL615"),
+        ("bus-0 0/1 ImagePullBackOff 0 3m", "KL606"),
+        (scram, "KL807"),
+        (scram, "KL965"),
+        (&unformatted(""), "KL301"),
+    ] {
+        c.has(&explain(line), &[wanted]);
+    }
+    c.lacks(&explain(&unformatted("/data")), &["KL301"]);
+}
+
+/// A Compose project with one node, which listens on `bound` and advertises `name`.
+fn single_node(name: &str, bound: &str, port: u16) -> String {
+    format!(
+        "services:
+  events:
+    image: confluentinc/cp-kafka:7.7.1
+    ports: ['{port}:{port}']
+    environment:
+      CLUSTER_ID: MkU3OEVBNTcwNTJENDM2Qg
+      KAFKA_NODE_ID: 1
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_LISTENERS: PLAINTEXT://{bound}:{port},CONTROLLER://:9093
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://{name}:{port}
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@events:9093
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+"
+    )
+}
+
+/// The finding that `explain` puts first for a line; empty if there is none.
+fn first_finding(folder: &Path, line: &str) -> String {
+    let out = run::run(folder, &["explain", line]).out;
+    let first = out.split_once("In your files:\n\n").and_then(|(_, rest)| rest.lines().next());
+    first.unwrap_or_default().to_owned()
+}
+
+fn by_address(c: &mut Complaints) {
+    let folder = empty("explain-by-address");
+    run::write(&folder, "a/compose.yml", single_node("localhost", "localhost", 19092));
+    run::write(&folder, "b/compose.yml", single_node("localhost", "localhost", 29092));
+    run::write(&folder, "c/compose.yml", single_node("events", "", 39092));
+    run::write(&folder, "kraftlint.toml", "[severity]\nKL227 = 'info'");
+
+    for (line, wanted) in [
+        ("Bootstrap broker localhost:19092 (id: -1 rack: null) disconnected", ["a/compose.yml", "KL245"]),
+        ("Bootstrap broker localhost:29092 (id: -1 rack: null) disconnected", ["b/compose.yml", "KL245"]),
+        ("Error: read ECONNRESET 127.0.0.1:29092", ["b/compose.yml", "KL245"]),
+        ("Failed to resolve 'events:39092': Try again", ["c/compose.yml", "KL227"]),
+        ("java.net.UnknownHostException: events", ["c/compose.yml", "KL227"]),
+        ("could not dial events:39092", ["c/compose.yml", "KL227"]),
+    ] {
+        c.has(&first_finding(&folder, line), &wanted);
+    }
+    for line in [
+        "Failed to resolve 'db:5432': Try again",
+        "events | UnknownHostException: db",
+        "ERROR No more events",
+    ] {
+        c.equal(line, &String::new(), &first_finding(&folder, line));
+    }
+
+    let passing = "INFO Starting\nWARN UnknownHostException: events\nINFO Connected\n";
+    c.equal(
+        "a hint makes no fault of a healthy log",
+        &String::new(),
+        &piped(&folder, &["explain", "-"], passing).out,
+    );
+}
+
+fn by_variable_or_path(c: &mut Complaints) {
+    let folder = empty("explain-by-variable");
+    let sound = single_node("localhost", "", 9092);
+    let disk = "      KAFKA_LOG_DIRS: /srv/events\n    volumes: ['disk:/srv/events']\nvolumes:\n  disk:\n";
+    run::write(&folder, "a/compose.yml", sound.replace("CLUSTER_ID", "# CLUSTER_ID"));
+    run::write(&folder, "b/compose.yml", sound.replace("KAFKA_ADVERTISED", "# KAFKA_ADVERTISED"));
+    run::write(&folder, "c/compose.yml", sound + disk);
+
+    for (line, wanted) in [
+        ("Error: environment variable \"CLUSTER_ID\" is not set", "KL131"),
+        ("Error: environment variable \"KAFKA_ADVERTISED_LISTENERS\" is not set", "KL603"),
+        ("Command [/usr/local/bin/dub ensure CLUSTER_ID] FAILED !", "KL131"),
+        ("Command [/usr/local/bin/dub ensure KAFKA_ADVERTISED_LISTENERS] FAILED !", "KL603"),
+        ("mkdir: cannot create directory '/srv/events/a': Permission denied", "KL306"),
+        ("touch: /srv/events/.lock: Permission denied", "KL306"),
+    ] {
+        c.has(&first_finding(&folder, line), &[wanted]);
+    }
+    c.lacks(&first_finding(&folder, "touch: /srv/events2/.lock: Permission denied"), &["KL306"]);
+}
+
+fn error_code(c: &mut Complaints) {
+    let folder = cluster("explain-error-code", "KL130");
+    for line in ["INCONSISTENT_CLUSTER_ID", "my node says INCONSISTENT_CLUSTER_ID all day"] {
+        c.has(&first_finding(&folder, line), &["error[KL130]"]);
+    }
+}
+
+fn other_clients(c: &mut Complaints) {
+    let folder = empty("explain-other-clients");
+    for (line, rule) in [
+        ("% Delivery failed for message: Broker: Message size too large", "KL401"),
+        ("kafka.errors.MessageSizeTooLargeError: [Error 10] MessageSizeTooLargeError", "KL401"),
+        ("kafka server: Message was too large, server rejected it to avoid allocation error", "KL401"),
+        ("Attempt to produce message larger than configured Producer.MaxMessageBytes: 9 > 3", "KL401"),
+        (
+            "KafkaJSProtocolError: The request included a message larger than the max message size the server will accept",
+            "KL401",
+        ),
+        ("failed to resolve reference \"docker.io/bitnami/kafka:3.9\": not found", "KL606"),
+        (
+            "Invalid value org.example.Gate for configuration principal.builder.class: Class org.example.Gate could not be found.",
+            "KL619",
+        ),
+    ] {
+        c.has(&piped(&folder, &["explain", "-"], line).out, &[rule]);
+    }
+}
+
+fn other_protocol(c: &mut Complaints) {
+    let folder = empty("explain-other-protocol");
+    let line = |start: &[u8; 4]| {
+        format!("Invalid receive (size = {} larger than 524288)", u32::from_be_bytes(*start))
+    };
+    for (start, protocol) in [(b"GET ", "of HTTP"), (b"POST", "of HTTP"), (b"\x16\x03\x01\x02", "of TLS")] {
+        let entry = format!(
+            "WARN Unexpected error from /10.0.0.7; closing connection\nInvalidReceiveException: {}",
+            line(start)
+        );
+        for log in [line(start), entry] {
+            let out = piped(&folder, &["explain", "-"], &log).out;
+            c.has(&out, &[protocol]);
+            c.lacks(&out, &["KL403"]);
+        }
+    }
+    c.has(&piped(&folder, &["explain", "-"], &line(b"\0\x20\0\0")).out, &["KL403"]);
+}
+
+fn from_verdict(c: &mut Complaints) {
+    const NODE: &str = "process.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@oak:9093\n\
+        controller.listener.names=CONTROLLER\nlisteners=PLAINTEXT://:9092,CONTROLLER://:9093\n\
+        log.dirs=/srv/kafka\noffsets.topic.replication.factor=1\n";
+
+    for (slip, line, rule) in [
+        (
+            "num.io.threads=many",
+            "Shutting down because we were unable to register with the controller quorum",
+            "KL505",
+        ),
+        (
+            "authorizer.clas.name=a.B",
+            "SecurityDisabledException: No Authorizer is configured on the broker",
+            "KL501",
+        ),
+        ("advertised.listeners=PLAINTEXT://oak:9093", "The node does not support METADATA", "KL226"),
+    ] {
+        let folder = empty(&format!("explain-from-verdict-{rule}"));
+        run::write(&folder, "server.properties", format!("{NODE}{slip}\n"));
+        c.has(&first_finding(&folder, line), &[rule]);
+    }
+}

@@ -1,0 +1,99 @@
+//! The summary says nothing twice, and all that the reader cannot see elsewhere.
+//!
+//! Only the verdict and the six rows may repeat a headline that is printed above them.
+
+use engine::report::Report;
+use kraftlint::output::Options;
+use libtest_mimic::Trial;
+
+use super::{closing, findings, lint, on_disk, scenes, shown};
+use crate::harness::support::invariant::invariant;
+use crate::harness::support::subject::Subject;
+use crate::harness::support::{Complaints, run, trial};
+
+pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
+    let mut trials =
+        invariant("said_once", |subject, c| no_headline_is_repeated(subject.report(), c), subjects);
+    trials.extend([
+        trial("summaries::findings in a file keep their sentences", output_file),
+        trial("summaries::the last resort is for who asks", last_resort),
+        trial("summaries::the preview has every fix", preview),
+        trial("summaries::an ignored error shows no secret", ignored_secret),
+        trial("summaries::show says what may fail beside a size error", tolerance),
+    ]);
+    trials
+}
+
+/// Only a verdict and the rows of the six checks may have the sentence of a finding above them.
+fn no_headline_is_repeated(report: &Report, c: &mut Complaints) {
+    let answers = report.clusters.iter().flat_map(|cluster| &cluster.answers);
+    let titles = Vec::from_iter(answers.map(|answer| answer.check.title() + "  "));
+    let may_repeat = |line: &str| match line.strip_prefix("  ").and_then(|row| row.split_once(' ')) {
+        Some((_, row)) => titles.iter().any(|title| row.starts_with(title)),
+        None => line.starts_with(['✓', '✗', '!', '?', '-']),
+    };
+
+    for hints in [false, true] {
+        let options = Options { unicode: true, width: 5000, hints, ..Options::default() };
+        let (above, summary) = (findings(report, &options), closing(report, &options));
+        let starts = ["error[", "warning[", "hint["];
+        let headlines = above.lines().filter(|line| starts.iter().any(|start| line.starts_with(start)));
+        for (_, sentence) in headlines.filter_map(|line| line.split_once(": ")) {
+            for line in summary.lines().filter(|line| !may_repeat(line)) {
+                c.check(!bare(line).contains(&bare(sentence)), || format!("this repeats a headline: {line}"));
+            }
+        }
+    }
+}
+
+/// The summary quotes more names, and has no ids behind them.
+fn bare(text: &str) -> String {
+    let mut parts = text.split(" (id ");
+    let first = parts.next();
+    let rest = parts.map(|part| part.split_once(')').map_or(part, |(_, rest)| rest));
+    String::from_iter(first.into_iter().chain(rest)).replace('`', "")
+}
+
+fn output_file(c: &mut Complaints) {
+    let folder = on_disk(scenes::fix_with_hint());
+    c.lacks(&run::run(folder.path(), &["."]).err, &["KAFKA_NUM_PARTITONS"]);
+    c.has(&run::run(folder.path(), &["--output-file", "found.txt"]).err, &["KAFKA_NUM_PARTITONS"]);
+}
+
+fn last_resort(c: &mut Complaints) {
+    let folder = on_disk(scenes::servers());
+    c.lacks(&run::run(folder.path(), &["."]).err, &["kraftlint-nodes"]);
+    c.has(&run::run(folder.path(), &["--strict"]).err, &["kraftlint-nodes"]);
+    c.has(&run::run(folder.path(), &["show"]).out, &["kraftlint-nodes"]);
+}
+
+fn preview(c: &mut Complaints) {
+    let folder = on_disk(scenes::fix_with_hint());
+    let ran = run::run(folder.path(), &["--diff", "--unsafe-fixes"]);
+    c.has(&ran.out, &["+      KAFKA_NUM_PARTITIONS", "+      KAFKA_NUM_IO_THREADS"]);
+    c.has(&ran.err, &["replace --diff with --fix."]);
+
+    let folder = on_disk(scenes::edited(scenes::hosts(3), &[(3, "ID: 3", "ID: 2")]));
+    c.has(&run::run(folder.path(), &["--diff"]).err, &["There is no safe fix. Add --unsafe-fixes"]);
+    c.lacks(&run::run(on_disk(scenes::hosts(3)).path(), &["--diff"]).err, &["--unsafe-fixes"]);
+}
+
+fn ignored_secret(c: &mut Complaints) {
+    for line in ["num.io.threads=8 # ask Tulip8xQ2v", "num.io.threads=8 ssl.key.password=Tulip8xQ2v"] {
+        let folder =
+            on_disk(scenes::edited(scenes::servers(), &[(1, "log.dirs", &format!("{line}\nlog.dirs"))]));
+        let ran = run::run(folder.path(), &["--select", "KL101"]);
+        c.has(&ran.err, &["FAIL", "ignored"]);
+        c.lacks(&ran.err, &["Tulip8xQ2v"]);
+    }
+}
+
+fn tolerance(c: &mut Complaints) {
+    let with =
+        |old, new| shown(&lint(&scenes::edited(scenes::servers(), &[(3, old, new)])), &Options::default());
+    c.has(
+        &with("log.dirs", "message.max.bytes=9000000\nlog.dirs"),
+        &["KL401", "If 1 of 3 controllers fails"],
+    );
+    c.lacks(&with("node.id=3", "node.id=2"), &["If 1 of 3 controllers fails"]);
+}
