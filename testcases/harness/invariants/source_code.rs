@@ -8,6 +8,7 @@ use std::path::Path;
 use super::portable_checkout;
 use crate::harness::support::{Complaints, case, trial};
 use libtest_mimic::Trial;
+use regex::Regex;
 use serde::Deserialize as _;
 
 pub(super) fn trials() -> Vec<Trial> {
@@ -45,6 +46,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("invariants::only printing reads a message", |c| {
             only_in_checks(&["message.print(", "wording::word("], &["run/report/print/"], c);
         }),
+        trial("invariants::only by_name has lists of file names", lists_of_file_names),
         trial("invariants::a rule has one place", one_place_for_a_rule),
         trial("invariants::no path of a machine", machine_paths),
         trial("invariants::every YAML file that we ship parses", shipped_yaml),
@@ -219,6 +221,36 @@ fn only_in_checks(signs: &[&str], lists: &[&str], complaints: &mut Complaints) {
     for home in homes().filter(|home| !found.iter().any(|name| name.starts_with(home))) {
         complaints.add(format!("{home} has none of {signs:?}: remove it from the list"));
     }
+}
+
+/// A second list of names soon disagrees with the first, so `reading::by_name` has them all. The exceptions may only shrink.
+fn lists_of_file_names(complaints: &mut Complaints) {
+    // The files that Helm, Ansible, a package manager or an image reads, in the one module that follows that tool.
+    let of_tools = "platform/kubernetes/dependencies.rs platform/kubernetes/render/helm.rs platform/ansible/facts.rs \
+        platform/ansible/inventories.rs platform/ansible/likely_hosts.rs platform/ansible/repository.rs platform/ansible/unlisted_hosts.rs host/group_templates.rs \
+        rules/files/unread.rs size_limits/libraries.rs container/files.rs rules/neighbours/variable_not_read.rs";
+    // Words to search for in a path or a command, and a word for messages.
+    let other_words = "node_inputs/unfollowed/compose.rs platform/host_paths.rs platform/compose/stages.rs \
+        application/built_in/settings.rs subject.rs";
+    let exceptions = BTreeSet::from_iter([of_tools, other_words].into_iter().flat_map(str::split_whitespace));
+
+    let name =
+        r#""(?:[\w./-]*\.(?:ya?ml|properties|sh|json|toml|xml|mod|gradle|kts|txt|conf|cfg|j2)|ya?ml|sh)""#;
+    let list = format!(r#"{name} ?[,|] ?(?:"[^"]*" ?[,|] ?)*{name}"#);
+    let single =
+        r#""(?:Docker|Container)file"|(?:ends_with|strip_suffix|trim_end_matches)\("\.(?:sh|ya?ml)"\)"#;
+    let pattern = Regex::new(&format!("{list}|{single}")).unwrap();
+
+    let mut needed = BTreeSet::new();
+    for (file, lines) in ["crates/model", "crates/load", "crates/checks"].into_iter().flat_map(sources_of) {
+        let code: String = lines.iter().map(|(_, line)| line.trim()).collect();
+        let Some(found) = pattern.find(&code) else { continue };
+        match exceptions.get(file.as_str()) {
+            Some(exception) => _ = needed.insert(*exception),
+            None => complaints.add(format!("{file}: use `by_name` in place of {}", found.as_str())),
+        }
+    }
+    complaints.equal("exceptions that are needed", &exceptions, &needed);
 }
 
 /// Checks that report one rule alone share a file or a folder. Those that follow a real program through its steps report several.

@@ -38,7 +38,7 @@ pub(super) fn add_refusals(found: &mut Sink, loaded: &mut Loaded, settings: &Set
 
     let known = HashSet::from_iter(found.iter().map(|finding| (finding.code, finding.primary.span)));
     let is_new_refusal = |finding: &Finding| {
-        finding.severity() == Severity::Error
+        finding.is_error()
             && finding.effect == Effect::RefusesStart
             && !known.contains(&(finding.code, finding.primary.span))
     };
@@ -67,6 +67,6 @@ fn as_guess(mut finding: Finding, condition: &str) -> Finding {
     (finding.is_guessed, finding.refused_in) = (true, VersionSet::NONE);
     finding.fixes.clear();
     finding
-        .with_severity(Severity::Info)
+        .severity(Severity::Info)
         .advise(format!("This assumes that {condition}, and has no settings of its own."))
 }

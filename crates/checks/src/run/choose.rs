@@ -45,7 +45,7 @@ pub(super) fn choose(
     let owners = Owners::new(settings, cx.model, cx.sources);
 
     found.retain(|finding| !cx.is_hidden(finding));
-    let serious = found.iter().filter(|finding| finding.severity() > Severity::Info);
+    let serious = found.iter().filter(|finding| finding.is_serious());
     let mut switched_off = BTreeSet::from_iter(serious.map(|finding| finding.code));
 
     let mut suppressions = comments(before, loaded, &cx);
@@ -95,7 +95,7 @@ pub(super) fn choose(
 /// Asks for the other users of the files, if the user gets to see an edit. That takes time.
 fn look_outside(cx: &Context<'_>, found: &[Finding], is_any_shown: impl Fn(&[&Finding]) -> bool) -> Outside {
     let Some(surveyor) = surveyor(cx.settings) else { return Outside::default() };
-    let is_followed = |finding: &&Finding| match finding.severity() {
+    let is_followed = |finding: &&Finding| match finding.current_severity() {
         // The settings may make a warning of a hint.
         Severity::Info if cx.settings_for(finding).severity.is_empty() => {
             // A variant gets its fix later, from the advice.

@@ -17,7 +17,7 @@ use super::{
 use crate::base::context::Context;
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
-use crate::base::diagnostic::{self, Code, Severity};
+use crate::base::diagnostic::{self, Code};
 use crate::base::finding::{Finding, Sink};
 use crate::base::report::{self, Report, Suppressed};
 use crate::base::settings::{Detail, Settings, history};
@@ -81,7 +81,7 @@ pub fn survey(mut loaded: Loaded, settings: &Settings) -> Survey {
 }
 
 fn is_refused_by_disk(finding: &Finding) -> bool {
-    matches!(finding.code, Code::KL950 | Code::KL951) && finding.severity() == Severity::Error
+    matches!(finding.code, Code::KL950 | Code::KL951) && finding.is_error()
 }
 
 struct Run<'r> {

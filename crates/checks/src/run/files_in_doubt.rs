@@ -42,7 +42,7 @@ pub(super) fn mark_faults_among_containers(found: &mut Sink, loaded: &mut Loaded
 
 /// Makes warnings of the errors about a change that only concerns files which may be unused.
 pub(super) fn lower_changes_of_unused_files(found: &mut [Finding], model: &Model) {
-    for finding in found.iter_mut().filter(|finding| finding.severity() == Severity::Error) {
+    for finding in found.iter_mut().filter(|finding| finding.is_error()) {
         let mut nodes = finding.nodes.iter().filter_map(|at| model.node(*at)).peekable();
         if nodes.peek().is_some() && nodes.all(|node| may_be_unused(model, node)) {
             finding.lower(
@@ -77,15 +77,14 @@ pub(super) fn separate_findings(
 
     let mut certain = findings_without(&doubts.nodes, loaded, settings, before);
     certain.retain(|finding| !doubts.files.contains(&finding.primary.span.file));
-    let with_files: HashSet<Code> =
-        found.iter().filter(|one| one.severity() > Severity::Info).map(|one| one.code).collect();
+    let with_files: HashSet<Code> = found.iter().filter(|one| one.is_serious()).map(|one| one.code).collect();
     for finding in certain.iter_mut().filter(|one| one.counts_brokers && !with_files.contains(&one.code)) {
         doubts.allow_for_cure(finding, loaded);
     }
 
     doubts.name_files_with_same_fault(&mut certain, found, loaded);
 
-    let serious = certain.iter().filter(|finding| finding.severity() > Severity::Info);
+    let serious = certain.iter().filter(|finding| finding.is_serious());
     let known =
         Known { faults: certain.iter().map(fault).collect(), places: serious.map(blamed_place).collect() };
     let own = std::mem::replace(found, certain).into_iter();
@@ -112,7 +111,7 @@ impl Doubts {
     /// Makes a warning of too few brokers, if there are enough with the files.
     fn allow_for_cure(&self, finding: &mut Finding, loaded: &Loaded) {
         let Some(files) = finding.cluster.and_then(|cluster| self.clusters.get(&cluster)) else { return };
-        if finding.severity() == Severity::Info {
+        if !finding.is_serious() {
             return;
         }
         let names = join_names(&Vec::from_iter(files.iter().map(|file| loaded.sources.name(*file))));

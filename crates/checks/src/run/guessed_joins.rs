@@ -21,7 +21,7 @@ pub(super) fn mark_faults_of_parts(found: &mut Sink, loaded: &mut Loaded, settin
 
     // With more nodes, a comparison may mark another of the values that differ.
     let mut faults = HashSet::default();
-    for finding in apart.iter().filter(|finding| !finding.quiet && finding.severity() > Severity::Info) {
+    for finding in apart.iter().filter(|finding| !finding.quiet && finding.is_serious()) {
         faults.extend(finding.labels().map(|(label, _)| (finding.code, label.span)));
     }
     let cured = nodes_with_cured_errors(&apart, found);
@@ -50,7 +50,7 @@ fn separate_clusters(loaded: &Loaded) -> Clusters {
 /// The nodes that have too few brokers as separate clusters, but not as one. If they cannot be one either, there is an
 /// error whether or not the guess is right.
 fn nodes_with_cured_errors(apart: &[Finding], joined: &[Finding]) -> HashSet<NodeRef> {
-    let is_too_few = |finding: &&Finding| finding.counts_brokers && finding.severity() == Severity::Error;
+    let is_too_few = |finding: &&Finding| finding.counts_brokers && finding.is_error();
     let mut nodes: HashSet<NodeRef> =
         apart.iter().filter(is_too_few).flat_map(|one| one.nodes.clone()).collect();
     for node in joined.iter().filter(is_too_few).flat_map(|finding| &finding.nodes) {

@@ -33,11 +33,11 @@ struct Stakes<'m> {
 
 impl Stakes<'_> {
     fn why_harmless(&mut self, finding: &mut Finding) -> Option<Advice> {
-        if finding.severity() > Severity::Info && is_about_test_data(finding, self.cx) {
+        if finding.is_serious() && is_about_test_data(finding, self.cx) {
             finding.options.push(ProgramOption::Folder);
             return Some(TEST_DATA.into());
         }
-        if finding.severity() == Severity::Error {
+        if finding.is_error() {
             return None;
         }
         if let Some(why) = durable_cluster(finding).and_then(|cluster| self.why_for_a_trial(cluster)) {
@@ -102,7 +102,9 @@ fn is_about_test_data(finding: &Finding, cx: &Context<'_>) -> bool {
 
 /// The cluster of a warning about durability.
 fn durable_cluster(finding: &Finding) -> Option<ClusterRef> {
-    if finding.code.meta().about.contains(&About::Durability) && finding.severity() == Severity::Warning {
+    if finding.code.meta().about.contains(&About::Durability)
+        && finding.current_severity() == Severity::Warning
+    {
         finding.cluster
     } else {
         None

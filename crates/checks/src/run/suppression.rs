@@ -102,7 +102,7 @@ fn unreasoned(suppression: &Suppression) -> Finding {
     let message = "this comment has no effect: the settings require a reason, and it gives none";
     Finding::new(Code::KL901, suppression.comment, message)
         .label("no reason after the bracket")
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .help("After the closing bracket, write why the finding can be ignored.")
 }
 

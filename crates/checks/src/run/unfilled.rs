@@ -27,7 +27,7 @@ pub(super) fn gather(found: &mut Sink, cx: &Context<'_>) {
 
 /// The placeholder for which a program refuses to start.
 fn placeholder_of(finding: &Finding, cx: &Context<'_>, env_files: &HashSet<FileId>) -> Option<Span> {
-    if finding.severity() != Severity::Error
+    if finding.current_severity() != Severity::Error
         || finding.effect != Effect::RefusesStart
         || cx.is_hidden(finding)
     {

@@ -17,9 +17,8 @@ pub(super) struct Unparsed(HashMap<FileId, Span>);
 impl Unparsed {
     pub(super) fn among(found: &[Finding], sources: &Sources) -> Unparsed {
         // Otherwise a warning is about the file of another program.
-        let is_for_nodes = |one: &Finding| {
-            one.severity() == Severity::Error || sources.name(one.primary.span.file).ends_with("Chart.yaml")
-        };
+        let is_for_nodes =
+            |one: &Finding| one.is_error() || sources.name(one.primary.span.file).ends_with("Chart.yaml");
         let errors = found.iter().filter(|one| one.code == Code::KL002 && is_for_nodes(one));
         Unparsed(errors.rev().map(|one| (one.primary.span.file, one.primary.span)).collect())
     }

@@ -7,25 +7,6 @@ use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use reading::source::Kind;
 
-/// Files that programs read their settings from.
-const SETTINGS: [&str; 14] = [
-    "yml",
-    "yaml",
-    "json",
-    "toml",
-    "conf",
-    "cfg",
-    "ini",
-    "properties",
-    "xml",
-    "env",
-    "config",
-    "hcl",
-    "alloy",
-    // Flink, ClickHouse, ksqlDB.
-    "sql",
-];
-
 /// The addresses in the configuration files that it mounts, each with its line up to there. `listed`: all files with settings, in order.
 pub(super) fn in_files(
     reader: &mut Reader<'_>,
@@ -136,7 +117,7 @@ pub(super) fn producer_limit(code: &Text) -> Option<Setting> {
 }
 
 pub(super) fn is_settings(name: &str) -> bool {
-    name.rsplit_once('.').is_some_and(|(_, end)| SETTINGS.contains(&end))
+    name.rsplit_once('.').is_some_and(|(_, end)| by_name::SETTINGS_FORMATS.contains(&end))
 }
 
 /// Does the service's command name this file?

@@ -13,25 +13,6 @@ use knowledge::neighbour::variables::names_servers;
 use reading::source::Content;
 use reading::{dotenv, yaml};
 
-/// The names of such files. `.env.local` overrides `.env`.
-const FILES: [&str; 14] = [
-    ".env",
-    ".env.local",
-    ".env.development",
-    "appsettings.json",
-    "appsettings.Development.json",
-    "config.json",
-    "config.yaml",
-    "config.yml",
-    // Those of node-config.
-    "default.json",
-    "default.yaml",
-    "default.yml",
-    "development.json",
-    "development.yaml",
-    "development.yml",
-];
-
 /// The files that node-config reads on top of `default.*`, without their extension.
 const OVER_DEFAULT: [&str; 3] = ["custom-environment-variables", "development", "local"];
 
@@ -40,7 +21,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
     if !model.nodes.iter().any(|node| node.is_broker() && node.process.is_some()) {
         return Vec::new();
     }
-    let names = reader.files.listed(&|name| FILES.contains(&name));
+    let names = reader.files.listed(&|name| by_name::LOCAL_SETTINGS.contains(&name));
     names.iter().filter_map(|name| client(reader, model, name)).collect()
 }
 

@@ -31,3 +31,22 @@ pub const FORMATS_WITH_READER: [&str; 4] = ["yml", "yaml", "properties", "sh"];
 /// The extensions of files that people mount one by one, without the dot.
 pub const MOUNTED_FORMATS: [&str; 10] =
     ["conf", "config", "jks", "json", "p12", "pem", "properties", "toml", "yaml", "yml"];
+
+/// The extensions of files that programs read their settings from, without the dot.
+pub const SETTINGS_FORMATS: [&str; 14] = [
+    "yml",
+    "yaml",
+    "json",
+    "toml",
+    "conf",
+    "cfg",
+    "ini",
+    "properties",
+    "xml",
+    "env",
+    "config",
+    "hcl",
+    "alloy",
+    // Flink, ClickHouse, ksqlDB.
+    "sql",
+];

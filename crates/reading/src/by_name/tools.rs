@@ -101,6 +101,25 @@ pub const ADDRESS_FILES: [&str; 12] = [
     "src/main/resources/application.yml",
 ];
 
+/// The settings of an application that runs on the machine of a developer. `.env.local` overrides `.env`.
+pub const LOCAL_SETTINGS: [&str; 14] = [
+    ".env",
+    ".env.local",
+    ".env.development",
+    "appsettings.json",
+    "appsettings.Development.json",
+    "config.json",
+    "config.yaml",
+    "config.yml",
+    // Those of node-config.
+    "default.json",
+    "default.yaml",
+    "default.yml",
+    "development.json",
+    "development.yaml",
+    "development.yml",
+];
+
 /// The path of the first file in `folder` that has one of these `names`.
 pub fn find_in(files: &dyn Files, folder: &str, names: &[&str]) -> Option<String> {
     if files.lacks(folder, names) {

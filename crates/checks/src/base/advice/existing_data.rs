@@ -89,7 +89,7 @@ pub(crate) fn precaution(model: &Model, finding: &Finding) -> Option<Caution> {
             "If the node has data, first check the ids, log.dirs and retention in the file.".into()
         }
         Precaution::Migrate => MIGRATE.into(),
-        Precaution::ByKeyUnlessHint if finding.severity() == Severity::Info => return None,
+        Precaution::ByKeyUnlessHint if !finding.is_serious() => return None,
         Precaution::ByKey | Precaution::ByKeyUnlessHint => by_key(finding)?,
         Precaution::IfRetention if finding.keys.iter().any(|key| stake(key) == Some(Stake::Retention)) => {
             CHECK_RETENTION.into()

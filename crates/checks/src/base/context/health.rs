@@ -52,13 +52,12 @@ pub struct Health {
 impl Health {
     pub(crate) fn of(found: &[Finding], model: &Model, sources: &Sources) -> Health {
         let mut health = Health { all: count(found.iter(), sources), ..Health::default() };
-        for d in found.iter().filter(|d| d.severity() >= Severity::Warning) {
+        for d in found.iter().filter(|d| d.current_severity() >= Severity::Warning) {
             health.rules.extend(d.nodes.iter().map(|node| (*node, d.code)));
             if d.effect == Effect::RefusesStart {
                 let client = d.client.and_then(|at| model.clients.get(at)).map(|client| &client.name);
-                let is_certain = d.severity() == Severity::Error
-                    && d.nodes.len() <= 1
-                    && d.refused_by != Some(RefusedBy::Compose);
+                let is_certain =
+                    d.is_error() && d.nodes.len() <= 1 && d.refused_by != Some(RefusedBy::Compose);
                 let nodes = d.nodes.iter().filter_map(|at| model.node(*at));
                 for name in nodes.map(|node| &node.name).chain(client) {
                     let keys = health.refused.entry(name.clone()).or_default();
@@ -69,7 +68,7 @@ impl Health {
             }
         }
 
-        for finding in found.iter().filter(|finding| finding.severity() == Severity::Error) {
+        for finding in found.iter().filter(|finding| finding.is_error()) {
             for node in &finding.nodes {
                 health.errors.insert((*node, finding.code));
                 health.wrong_keys.entry(*node).or_default().extend(finding.keys.first().cloned());
@@ -160,14 +159,16 @@ fn leaves_unread(finding: &Finding) -> bool {
     match finding.code {
         Code::KL903 => finding.nodes.is_empty(),
         Code::KL001 | Code::KL002 | Code::KL004 => true,
-        _ => finding.severity() == Severity::Error && finding.refused_by == Some(RefusedBy::Compose),
+        _ => finding.is_error() && finding.refused_by == Some(RefusedBy::Compose),
     }
 }
 
 fn count<'f>(found: impl Iterator<Item = &'f Finding>, sources: &Sources) -> Counts {
     let mut counts = Counts::new();
     for d in found {
-        for least in [Severity::Warning, Severity::Error].into_iter().filter(|least| d.severity() >= *least) {
+        for least in
+            [Severity::Warning, Severity::Error].into_iter().filter(|least| d.current_severity() >= *least)
+        {
             *counts.entry((least, d.code, sources.name(d.primary.span.file).to_owned())).or_default() += 1;
         }
     }

@@ -16,7 +16,7 @@ pub(crate) fn judge(
     let message = format!("{} calls itself {host}; did you mean {right}?", node.title());
     let finding = Finding::at(code, host, message)
         .label("no file defines this name")
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .help("Unless a name server knows it, nobody can connect (UnknownHostException).")
         .advise(format!("Write {right}."))
         .replacing(host, right);

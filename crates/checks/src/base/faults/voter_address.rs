@@ -135,7 +135,7 @@ pub(crate) fn finding(entries: &[&Link<'_>]) -> Option<Finding> {
     let shown = entries.iter().find(|link| Some(link.from) == link.to).or(entries.first())?;
 
     let mut finding = Finding::at(Code::KL117, shown.asked.entry, fault.message)
-        .with_severity(fault.severity)
+        .severity(fault.severity)
         .label(format!("where other nodes look for node {}", shown.asked.id?))
         .help(WHY)
         .advise(fault.advice)

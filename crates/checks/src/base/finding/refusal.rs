@@ -19,7 +19,7 @@ pub(crate) fn refusal(node: &Node, refusing: VersionSet, by: RefusedBy, finding:
     }
     let mut finding = finding.node(node).effect(Effect::RefusesStart, Some(by));
     finding.refused_in = hit;
-    Some(finding.with_severity(if node.versions.within(hit) { Severity::Error } else { Severity::Warning }))
+    Some(finding.severity(if node.versions.within(hit) { Severity::Error } else { Severity::Warning }))
 }
 
 /// Like [`refusal`], but for a client; `index` is its position in the model.
@@ -40,7 +40,7 @@ pub(crate) fn refusal_of_client(
     let severity = if client.releases().within(hit) { Severity::Error } else { Severity::Warning };
     // A hint stays a hint.
     let severity = severity.min(finding.severity);
-    Some(finding.effect(Effect::RefusesStart, Some(RefusedBy::Client)).with_severity(severity))
+    Some(finding.effect(Effect::RefusesStart, Some(RefusedBy::Client)).severity(severity))
 }
 
 /// Reports each fault once, even if releases name it differently, and drops faults that only matter to releases hardly anyone runs.

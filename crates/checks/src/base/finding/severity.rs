@@ -1,6 +1,6 @@
 //! The only code that sets the severity of a finding.
 //!
-//! A finding starts with the severity on its rule's page, and the rule may choose another one with [`Finding::with_severity`].
+//! A finding starts with the severity on its rule's page, and the rule may choose another one with [`Finding::severity`].
 //! Every later change calls [`Finding::lower`] or [`Finding::raise`], so a search for `.lower(` shows each reason why a
 //! finding is not an error. `run/assess.rs` lists those passes in their order.
 
@@ -9,12 +9,21 @@ use crate::base::diagnostic::Severity;
 
 impl Finding {
     /// The severity so far. The user's settings apply later, to the printed `Diagnostic`.
-    pub(crate) fn severity(&self) -> Severity {
+    pub(crate) fn current_severity(&self) -> Severity {
         self.severity
     }
 
+    pub(crate) fn is_error(&self) -> bool {
+        self.severity == Severity::Error
+    }
+
+    /// Whether the finding is an error or a warning.
+    pub(crate) fn is_serious(&self) -> bool {
+        self.severity > Severity::Info
+    }
+
     /// Sets the severity that the rule chooses for this finding, in place of the one on its page.
-    pub(crate) fn with_severity(self, severity: Severity) -> Finding {
+    pub(crate) fn severity(self, severity: Severity) -> Finding {
         Finding { severity, ..self }
     }
 

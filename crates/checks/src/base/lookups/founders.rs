@@ -53,5 +53,5 @@ pub(crate) fn spread(
 
 /// Grades a slip that the first election makes up for: the leader tells all nodes who votes, and where.
 pub(crate) fn outlived(finding: Finding) -> Finding {
-    finding.with_severity(Severity::Warning).effect(Effect::Misbehaves, None).harm(Harm::None).breaks(&[])
+    finding.severity(Severity::Warning).effect(Effect::Misbehaves, None).harm(Harm::None).breaks(&[])
 }

@@ -233,7 +233,7 @@ impl<'m> Look<'_, 'm> {
             });
             let mut finding = Finding::at(Code::KL221, entry, message)
                 .label("sends each broker back to itself")
-                .with_severity(Severity::Error)
+                .severity(Severity::Error)
                 .effect(Effect::DataAtRisk, None)
                 .help(
                     "The brokers register, but each follower fetches from itself, so nothing is replicated.",
@@ -513,7 +513,7 @@ impl<'m> Look<'_, 'm> {
 
         let finding = Finding::at(Code::KL227, listener.host, message)
             .label("the name of the container")
-            .with_severity(if is_only_service { Severity::Warning } else { Severity::Info })
+            .severity(if is_only_service { Severity::Warning } else { Severity::Info })
             .related_text(&published.text, "published for the host")
             .help("Programs on the host cannot resolve it, unless it is in /etc/hosts.")
             .advise(advice);
@@ -581,7 +581,7 @@ impl<'m> Look<'_, 'm> {
         Some(match peer {
             Some(peer) => finding
                 .label("other containers connect here, where nothing listens")
-                .with_severity(Severity::Error)
+                .severity(Severity::Error)
                 .effect(Effect::DataAtRisk, None)
                 .related(peer.anchor, "a broker that connects to it")
                 .help(
@@ -635,7 +635,7 @@ impl<'m> Look<'_, 'm> {
         Some(match peer {
             Some(peer) => finding
                 .label("no container can resolve this name")
-                .with_severity(Severity::Error)
+                .severity(Severity::Error)
                 .effect(Effect::DataAtRisk, None)
                 .related(peer.anchor, "a broker that connects to it")
                 .help(
@@ -664,7 +664,7 @@ fn published_elsewhere(node: &Node, advertised: &AdvertisedListener<'_>, entry: 
         node.title()
     );
     Finding::at(Code::KL241, entry.text.slice(), message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label("only open at this address")
         .related_value(advertised.listener.entry, "the address that other brokers connect to")
         .help("Other brokers cannot fetch from this one.")

@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     }
     let about_brokers = out.iter().filter(|finding| {
-        finding.severity() > Severity::Info
+        finding.is_serious()
             && matches!(finding.code.meta().harm, Harm::UnreachableBroker | Harm::NoReplication)
     });
     let reported = HashSet::from_iter(about_brokers.flat_map(|finding| finding.nodes.iter().copied()));
@@ -45,7 +45,7 @@ fn without_network(link: &Link<'_>, to: &Node) -> Finding {
     let message =
         format!("{to} advertises {host} to the other brokers, but {from} is on no network with that name");
     Finding::at(Code::KL227, host, message)
-        .with_severity(Severity::Error)
+        .severity(Severity::Error)
         .effect(Effect::DataAtRisk, None)
         .harm(Harm::NoReplication)
         .label("not all brokers can resolve this name")
@@ -79,7 +79,7 @@ fn at_controller(
     let message =
         format!("{} advertises {}, but that is the port of its controller listener", to.title(), asked.entry);
     let finding = Finding::at(Code::KL226, asked.entry, message)
-        .with_severity(if is_listed { Severity::Error } else { Severity::Warning })
+        .severity(if is_listed { Severity::Error } else { Severity::Warning })
         .label("clients and other brokers are sent here")
         .related_value(controller.entry, "the listener that answers")
         .help("A controller listener serves neither clients nor other brokers.")

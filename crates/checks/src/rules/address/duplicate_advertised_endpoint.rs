@@ -136,7 +136,7 @@ fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Finding>
     };
     let mut finding = Finding::at(Code::KL225, entry, message)
         .label(format!("also the address of {}", right.node.title()))
-        .with_severity(if between.is_some() && is_known { Severity::Error } else { Severity::Warning })
+        .severity(if between.is_some() && is_known { Severity::Error } else { Severity::Warning })
         .help(format!(
             "{} reach only one of these brokers, so requests for the others fail.",
             if between.is_some() { "Clients and the other brokers" } else { "Clients" }
@@ -181,7 +181,7 @@ fn of_copies(cx: &Context<'_>, one: &Advertiser<'_>, count: usize, is_between: b
     };
     Finding::at(Code::KL225, entry, format!("{count} pods of {workload} advertise the same address: {entry}"))
         .label("each pod advertises this")
-        .with_severity(severity)
+        .severity(severity)
         .help(help)
         .key(setting.key())
 }

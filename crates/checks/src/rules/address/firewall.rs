@@ -59,7 +59,7 @@ fn finding(code: Code, node: &Node, (kind, port): (&str, u16), wall: Wall<'_>, w
     };
 
     Finding::new(code, rule.place, message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label(label)
         .help(why)
         .advise(advice)

@@ -255,7 +255,7 @@ fn clash(
     let mut finding = Finding::at(Code::KL242, second.value, message)
         .label(format!("port {port} again"))
         .related_value(first.value, format!("already used by {}", title(first)))
-        .with_severity(if sure { Severity::Error } else { Severity::Warning })
+        .severity(if sure { Severity::Error } else { Severity::Warning })
         .effect(Effect::RefusesStart, Some(by))
         .help(why)
         .advise(advice)
@@ -285,7 +285,7 @@ fn scaled(cx: &Context<'_>, port: u16, claim: &Claim<'_>) -> Option<Finding> {
     let finding = Finding::at(Code::KL242, claim.value, message)
         .label("the same host port for all of them")
         .related_value(replicas.slice().trim(), format!("{count} containers of one service"))
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .effect(Effect::RefusesStart, Some(RefusedBy::Compose))
         .help(
             "Only one container can publish a host port: Compose starts the first one and fails at \

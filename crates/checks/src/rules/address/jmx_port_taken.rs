@@ -49,7 +49,7 @@ fn rest_proxy(cx: &OneNode<'_>) -> Option<Finding> {
         node.title()
     );
     let finding = Finding::at(Code::KL208, listener.entry, message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
         .label("speaks Kafka's protocol, not HTTP")
         .related_if(url, "the address of the proxy")

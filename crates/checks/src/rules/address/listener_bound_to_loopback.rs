@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             };
             let finding = finding(node, listener, format!("but {} runs elsewhere", peer.title()))
                 .related(peer.anchor, "connects to it from elsewhere")
-                .with_severity(Severity::Error)
+                .severity(Severity::Error)
                 .effect(Effect::CannotJoin, None).harm(Harm::BlocksLink).breaks(&[FoundingCheck::ControllerPort])
 .help("The controller starts, but no other node can reach a listener on loopback.")
 .advise("Bind it to all interfaces (CONTROLLER://:9093), or to an address that the other nodes can \
@@ -43,7 +43,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let found = if let Some(peer) = peer {
                 finding(node, listener, format!("but {} fetches from it", peer.title()))
                     .related(peer.anchor, "a broker elsewhere")
-                    .with_severity(Severity::Error)
+                    .severity(Severity::Error)
                     .effect(Effect::DataAtRisk, None)
                     .help(help)
             } else if let Some(caller) = callers.in_containers(node, listener.name) {

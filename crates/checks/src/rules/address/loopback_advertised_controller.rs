@@ -49,7 +49,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         found = Some(
             Finding::at(Code::KL229, wrong.entry, message)
                 .label("sends each node back to itself")
-                .with_severity(if is_certain { Severity::Error } else { Severity::Warning })
+                .severity(if is_certain { Severity::Error } else { Severity::Warning })
                 .related(
                     peer.anchor,
                     if peer == node { "stands for several nodes" } else { "a node elsewhere" },

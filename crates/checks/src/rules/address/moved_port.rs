@@ -41,7 +41,7 @@ pub(super) fn judge<'m>(
             finding.related_value(caller.asked, format!("{} connects to this port", caller_of(caller)))
         }
         // The host may get there through a proxy.
-        None if is_forwarded(cx.model, node, listener.port()?) => finding.with_severity(Severity::Info),
+        None if is_forwarded(cx.model, node, listener.port()?) => finding.severity(Severity::Info),
         None => finding.hiding_nothing(),
     })
 }

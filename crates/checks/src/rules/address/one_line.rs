@@ -14,7 +14,7 @@ pub(crate) fn join_advice(cx: &Context<'_>, found: &mut [Finding]) {
     }
 
     let mut by_node = Groups::default();
-    for finding in found.iter_mut().filter(|finding| finding.severity() > Severity::Info) {
+    for finding in found.iter_mut().filter(|finding| finding.is_serious()) {
         if let Code::KL221 | Code::KL226 | Code::KL227 | Code::KL247 = finding.code
             && let Some(values) = finding.advice.iter_mut().find_map(new_line)
             && nodes.contains(&values.node)

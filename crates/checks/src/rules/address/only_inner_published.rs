@@ -29,7 +29,7 @@ pub(super) fn judge<'m>(
     let finding = Finding::at(Code::KL226, entry.text.slice(), message)
         .label(format!("only leads to {}, the listener for containers", inner.name))
         .hiding_nothing()
-        .with_severity(if may_serve_host { Severity::Info } else { Severity::Warning })
+        .severity(if may_serve_host { Severity::Info } else { Severity::Warning })
         .related_value(outer.listener.entry, "not published")
         .help(
             "Programs on the host can use neither listener, unless /etc/hosts has the name of the container.",

@@ -27,7 +27,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             .help(format!("Kafka opens its listeners on the host itself. Clients have to use port {}.", port.target.start)),
         None => finding
             .label("ignored")
-            .with_severity(Severity::Info)
+            .severity(Severity::Info)
             .help("Kafka opens its listeners on the host itself, so it can be reached without them. Remove `ports`."),
     });
 }

@@ -102,7 +102,7 @@ fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[Port]) -> Opt
         );
     // Clients do not connect to a node that is only a controller.
     if node.is_controller() && !node.is_broker() {
-        finding = finding.with_severity(Severity::Info).effect(Effect::Hygiene, None);
+        finding = finding.severity(Severity::Info).effect(Effect::Hygiene, None);
     }
     let is_spare = advertised.is_none() && are_clients_let_in(node, process);
     finding = finding.related_if(advertised.map(|listener| listener.entry), "advertised with this port");

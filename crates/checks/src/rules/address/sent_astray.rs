@@ -97,7 +97,7 @@ impl<'c, 'm> Callers<'c, 'm> {
 
             // Comments and older baselines only know the rule and the severity of the first.
             if let Some(mut own) =
-                own.filter(|own| (own.code, own.severity()) == (first.code, first.severity()))
+                own.filter(|own| (own.code, own.current_severity()) == (first.code, first.current_severity()))
             {
                 own.parties.is_split_off = true;
                 found.push(own);
@@ -197,7 +197,7 @@ impl<'c, 'm> Callers<'c, 'm> {
         let is_far = |other: &&Connection<'_>| other.place == Place::Elsewhere || other.client.is_none();
         let mut callers = self.by_listener.get(advertised.listener.name).into_iter().flatten();
         if caller.place == Place::Elsewhere && !(onward == Onward::UnknownName && callers.all(is_far)) {
-            finding = finding.with_severity(Severity::Info);
+            finding = finding.severity(Severity::Info);
         }
 
         if let Place::Container(at) = caller.place

@@ -44,7 +44,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             }
             _ if is_virtual_address(cx.model, node, process, host) => {
                 let label = "in Swarm, this is the address of the service, not of the container";
-                Some(finding(node, &listener, label).with_severity(Severity::Warning))
+                Some(finding(node, &listener, label).severity(Severity::Warning))
             }
             _ if is_own_name(process, host) => None,
             _ => match cx.model.resolve(node, host) {
@@ -58,7 +58,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
                     // A name with a dot may be one of those that public DNS resolves to loopback.
                     let severity =
                         if cx.model.is_unknown_to(at, host) { Severity::Error } else { Severity::Warning };
-                    Some(finding(node, &listener, label).with_severity(severity))
+                    Some(finding(node, &listener, label).severity(severity))
                 }
                 _ => None,
             },

@@ -103,10 +103,10 @@ fn message(Pair { old, new }: Pair<'_>, id: &str, old_id: &DiskId<'_>, dir: &Dat
 fn with_outcome(finding: Finding, certainly_stops: bool) -> Finding {
     if certainly_stops {
         return finding
-            .with_severity(Severity::Error)
+            .severity(Severity::Error)
             .help("If meta.properties has another id, the format step fails with `Invalid cluster.id`, so the node does not start.");
     }
-    finding.with_severity(Severity::Warning).help(
+    finding.severity(Severity::Warning).help(
         "If meta.properties has another id, the format step fails from Kafka 3.7 on, and a node that is formatted with this id cannot join \
          the others.",
     )

@@ -35,7 +35,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let message = format!("{new} now also has the log directory {}, but {reason}", dir.path);
     let finding = Finding::new(Code::KL954, dir.set.unwrap_or(new.anchor), message)
         .label("has a new directory")
-        .with_severity(severity)
+        .severity(severity)
         .help("Kafka does not start until each directory has a meta.properties.")
         .advise("Format the new one first, as `kraftlint explain KL954` shows.")
         .node(new)

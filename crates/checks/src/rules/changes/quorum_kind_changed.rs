@@ -46,7 +46,7 @@ fn to_dynamic(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding
                    static quorum (kraft.version 0)";
     let finding = Finding::at(Code::KL957, servers.place(), message)
         .label(format!("was {VOTERS}"))
-        .with_severity(if is_certain { Severity::Error } else { Severity::Warning })
+        .severity(if is_certain { Severity::Error } else { Severity::Warning })
         .help(
             "No voters are left, so the nodes find no quorum; --standalone does nothing on a formatted disk.",
         )
@@ -62,7 +62,7 @@ fn already_dynamic(cx: &OneChange<'_>, servers: &Setting) -> Option<Finding> {
     let message = "bootstrap servers replace the static voter list, and the quorum is already dynamic";
     let finding = Finding::at(Code::KL957, servers.place(), message)
         .label(format!("was {VOTERS}"))
-        .with_severity(Severity::Info)
+        .severity(Severity::Info)
         .related(level.span, "kraft.version in the running cluster")
         .help("If the saved state is from this cluster, the nodes no longer need the list.");
     Some(finding.key(SERVERS))
@@ -81,7 +81,7 @@ fn to_static(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding>
                    (kraft.version 1)";
     let finding = Finding::at(Code::KL957, voters.place(), message)
         .label(format!("was {SERVERS}"))
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
         .help("A dynamic quorum cannot become static: the voters in its log count, whatever this list says.")
         .advise(choose_quorum(cx, new, 1).unwrap_or_else(|| format!("Keep {SERVERS}.")))

@@ -51,9 +51,7 @@ fn lowered(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<String>> {
         .advise(Advice::Steps(vec![describe, decide.into()]))
         .key("metadata.version");
     let finding = match cx.state().and_then(|state| fitting_version(state, release)) {
-        Some(version) => {
-            finding.with_severity(Severity::Info).related(version.span, "the older release has this")
-        }
+        Some(version) => finding.severity(Severity::Info).related(version.span, "the older release has this"),
         None => finding,
     };
     Some(Found { was, finding })

@@ -20,7 +20,7 @@ pub(super) fn once_per_value<'m, V: Ord>(
     for pair in pairs {
         let Some(Found { was, finding }) = judge(pair) else { continue };
 
-        let group = (finding.severity(), was);
+        let group = (finding.current_severity(), was);
         let shared = match groups.remove(&group) {
             Some(first) => first.related(finding.primary.span, "here too"),
             None => finding,

@@ -88,7 +88,7 @@ fn static_quorum(cx: &OneChange<'_>) -> Option<Finding> {
     let finding = with_outcome(finding, cx, &voters, new);
 
     // A hint lets the change through, and then the plan has the steps.
-    if finding.severity() == Severity::Info {
+    if !finding.is_serious() {
         return Some(finding);
     }
     Some(finding.advise(change_voters(cx, &voters, new)))
@@ -101,28 +101,28 @@ fn with_outcome(finding: Finding, cx: &OneChange<'_>, voters: &Voters, controlle
         let is_proven =
             may_all_be_in_files(cx, &voters.empty) && !cx.earlier().any(|old| was_unlisted(cx, old));
         let severity = if is_proven { Severity::Error } else { Severity::Warning };
-        return finding.with_severity(severity).effect(Effect::DataAtRisk, None).help(empty_majority(voters));
+        return finding.severity(severity).effect(Effect::DataAtRisk, None).help(empty_majority(voters));
     }
 
     if stores_voters(controller) {
-        return finding.with_severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Broker)).help(
+        return finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Broker)).help(
             "Up to Kafka 3.7, a controller has the ids of the voters on its disk, and does not start with \
              others.",
         );
     }
 
     if voters.loses_some() && cx.old_cluster.complete {
-        return finding.with_severity(Severity::Warning).effect(Effect::DataAtRisk, None).help(
+        return finding.severity(Severity::Warning).effect(Effect::DataAtRisk, None).help(
             "The voters that stay may lack the latest metadata, and the old and the new list can each elect \
              a leader.",
         );
     }
 
     if let Some(why) = fixed_quorum(cx, controller, voters.gains_some()) {
-        return finding.with_severity(Severity::Warning).effect(Effect::CannotJoin, None).help(why);
+        return finding.severity(Severity::Warning).effect(Effect::CannotJoin, None).help(why);
     }
 
-    finding.with_severity(Severity::Info).effect(Effect::Misbehaves, None).help(
+    finding.severity(Severity::Info).effect(Effect::Misbehaves, None).help(
         "Kafka does not support this, but it works from 3.8 on: new voters start first and catch up. Then \
          restart one node at a time, all brokers before the old controllers: a broker only finds a leader that \
          is in its list.",
@@ -162,7 +162,7 @@ fn replaced_voter(cx: &OneChange<'_>) -> Option<Finding> {
 
     let finding = Finding::at(Code::KL956, setting.place(), format!("{} is a new voter", new.title()))
         .label("has a new host")
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .effect(Effect::CannotJoin, None)
         .help(why)
         .advise(keep_input(cx, new)?);
@@ -204,7 +204,7 @@ fn dynamic_quorum(cx: &OneChange<'_>, old: &Node) -> Option<Finding> {
         format!("the quorum still counts on {gone}, which the files no longer have as a controller");
     let finding = Finding::at(Code::KL956, servers.place(), message)
         .label("does not decide who votes")
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .effect(Effect::CannotJoin, None)
         .node(new)
         .key(servers.key());

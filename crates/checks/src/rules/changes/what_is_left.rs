@@ -46,7 +46,7 @@ pub(super) fn weigh(mut finding: Finding, cx: &OneChange<'_>, brokers: &[&Node],
         steps.push(unregister(&tools_after(cx, survivor), brokers));
     }
     finding
-        .with_severity(Severity::Info)
+        .severity(Severity::Info)
         .help("The state may be old, or lack the topics that its user may not see.")
         .advise(Advice::Steps(steps))
 }

@@ -25,7 +25,7 @@ fn to_zookeeper(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let message = "the brokers change from KRaft to ZooKeeper, which knows none of their topics";
     let finding = Finding::at(Code::KL959, connect.place(), message)
         .label("was KRaft")
-        .with_severity(if cx.kept_dir(pair).is_some() { Severity::Error } else { Severity::Warning })
+        .severity(if cx.kept_dir(pair).is_some() { Severity::Error } else { Severity::Warning })
         .help(
             "Kafka does not start on a disk from KRaft mode, and a finished migration cannot be undone. \
              Stay with KRaft, or copy the topics to a new cluster.",
@@ -53,7 +53,7 @@ fn to_kraft(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let message = "the brokers change from ZooKeeper to KRaft without a migration";
     let finding = Finding::at(Code::KL959, roles.place(), message)
         .label("was in ZooKeeper mode")
-        .with_severity(if keeps_disk { Severity::Error } else { Severity::Warning })
+        .severity(if keeps_disk { Severity::Error } else { Severity::Warning })
         .help(outcome)
         .advise(MIGRATE)
         .key(roles.key());
@@ -79,7 +79,7 @@ fn too_late(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         "the migration from ZooKeeper is turned on for controllers that have already run without it";
     let finding = Finding::at(Code::KL959, setting.place(), message)
         .label("was off")
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .help(
             "If their cluster was created in KRaft mode, each controller exits when it becomes the leader; \
              after a finished migration, they ignore the setting. Leave it off here. To migrate, start new \

@@ -80,7 +80,7 @@ fn of_flink(cx: &OneCluster<'_>, rule: &Rule, node: &Node, limit: Number<'_>) ->
     let finding = Finding::new(Code::KL806, sink, message)
         .label(format!("{TRANSACTION} is not set"))
         // The job may get it from a file that is not here.
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .help(format!(
             "{} Set {TRANSACTION} to {} in the properties of the sink, or raise {} on every broker.",
             rule.effect, limit.value, rule.limit
@@ -114,7 +114,7 @@ fn beyond(rule: &Rule, client: &Side<'_>, node: &Node, limit: Number<'_>) -> Opt
         );
         let finding = Finding::at(Code::KL806, setting.place(), message)
             .label(format!("{word} {} is allowed", limit.value))
-            .with_severity(Severity::Error)
+            .severity(Severity::Error)
             .help(format!("{} {advice} {}, or change {} on every broker.", rule.effect, rule.key, rule.limit))
             .key(rule.key)
             .key(rule.limit);

@@ -99,7 +99,7 @@ fn judge(name: &str, setting: Option<&Setting>, mechanism: &str, jaas: &Setting)
     let place = jaas.value.slice().trim();
     let finding = Finding::at(Code::KL808, place, message)
         .label("the module of another mechanism")
-        .with_severity(Severity::Error)
+        .severity(Severity::Error)
         .help(format!("Kafka's client cannot log in and fails at each connection, even if user and password are right. {advice}"))
         .key(jaas.key())
         .related_if(setting, "the mechanism");

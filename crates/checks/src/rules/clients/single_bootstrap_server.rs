@@ -40,7 +40,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 answer.listener.name
             ));
         let severity = if cx.is_production(cx.cluster) { Severity::Warning } else { Severity::Info };
-        out.push(finding.with_severity(severity).key(only.key));
+        out.push(finding.severity(severity).key(only.key));
     }
 }
 

@@ -23,7 +23,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             );
             Finding::at(Code::KL824, setting.place(), message)
                 .label("needs brokers with Kafka 4.0 or later")
-                .with_severity(Severity::Error)
+                .severity(Severity::Error)
                 .help(
                     "The consumer stops with UnsupportedVersionException. Remove group.protocol, or upgrade the brokers.",
                 )

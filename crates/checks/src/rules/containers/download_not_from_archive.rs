@@ -32,7 +32,7 @@ fn judge(Download { address, releases }: &Download) -> Option<Finding> {
     };
     let finding = Finding::new(Code::KL642, address.span(), message)
         .label("only has the newest releases")
-        .with_severity(severity)
+        .severity(severity)
         .help(format!("{effect} Replace {address} with {ARCHIVE}, which keeps all releases."))
         .replacing(address.slice(), ARCHIVE);
     Some(finding.related(*release, "the release"))

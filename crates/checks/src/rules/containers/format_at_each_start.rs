@@ -39,7 +39,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         .label("without --ignore-formatted")
         .help(help)
         .key("cluster.id")
-        .with_severity(severity);
+        .severity(severity);
     out.push(finding);
 }
 

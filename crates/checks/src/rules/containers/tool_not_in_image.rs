@@ -85,7 +85,7 @@ fn judge(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     // A copy of the image may have more, and a branch may be there for another image.
     let is_certain = Reference::parse(image.as_str()).is_official() && !command.is_conditional;
     let finding = Finding::at(Code::KL626, word.slice(), message)
-        .with_severity(if is_certain { Severity::Error } else { Severity::Warning })
+        .severity(if is_certain { Severity::Error } else { Severity::Warning })
         .label(what)
         .related_text(image, "the image")
         .help(help)
@@ -110,7 +110,7 @@ fn waits_without_nc(cx: &Context<'_>, process: &Process) -> Option<Finding> {
         .filter(|has| has.lacks("nc", known.image.versions) && !installs)?;
     let message = format!("{process} uses nc to wait for a port, but its image has no nc");
     let finding = Finding::at(Code::KL626, word.slice(), message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label("fails each time, so the loop never ends")
         .related_text(image, "the image")
         .help("Connect to the port with bash instead: `bash -c '</dev/tcp/HOST/PORT'`.")

@@ -32,7 +32,7 @@ fn finding(cx: &WholeRun<'_>, code: Code, contradiction: &Contradiction) -> Opti
 
     let message = format!("{name} has the address of the container {container}, but another {what}");
     let mut finding = Finding::at(code, of_copy.slice().trim(), message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
         // The container runs with its own values.
         .harm(Damage::Like(Harm::None))

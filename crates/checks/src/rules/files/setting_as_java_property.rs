@@ -38,7 +38,7 @@ fn finding(name: &Text, value: &Text) -> Option<Finding> {
     let is_costly = jvm::options(value).filter_map(setting).any(cost::matters);
     let message = format!("Kafka does not read {key} from the options for Java");
     let finding = Finding::at(Code::KL020, option, message)
-        .with_severity(cost::severity(is_costly))
+        .severity(cost::severity(is_costly))
         .label("has no effect here")
         .help(format!(
             "{name} is for Java itself. Set {key} in Kafka's properties file or, in a container, as its own \

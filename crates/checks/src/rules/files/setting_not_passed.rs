@@ -41,7 +41,7 @@ fn of_file(cx: &WholeRun<'_>, deployment: &Deployment, node: &Node, entries: &[E
     let (place, own) = (name.span(), name.as_str());
     let message = format!("{own} in {} does not reach {node}", cx.sources.name(place.file));
     let mut finding = Finding::new(Code::KL018, place, message)
-        .with_severity(cost::severity(is_costly))
+        .severity(cost::severity(is_costly))
         .label("no container gets it")
         .help(format!(
             "Compose only uses .env to fill in ${{{own}}} in the compose file. Add `{own}: ${{{own}}}` to the environment of the service, or \

@@ -40,7 +40,7 @@ fn started_twice(cx: &OneCluster<'_>) -> Option<Finding> {
         .label(format!("the file of {node} again"))
         .related(first.span, "the first start")
         .help(format!("Kafka cannot run twice with one data directory, and {forgotten} is missing from the cluster. Write {meant} here."));
-    Some(finding.with_severity(Severity::Warning).node(forgotten).key("ExecStart"))
+    Some(finding.severity(Severity::Warning).node(forgotten).key("ExecStart"))
 }
 
 fn is_repeated(first: &ServerStart, second: &ServerStart) -> bool {

@@ -51,7 +51,7 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
             let is_beside = cx.model.broken_beside_nodes.contains(&span.file);
             let finding = Finding::new(Code::KL002, *span, format!("kubectl cannot parse this YAML: {why}"))
                 .label("here")
-                .with_severity(if is_beside { Severity::Warning } else { Severity::Error })
+                .severity(if is_beside { Severity::Warning } else { Severity::Error })
                 .effect(Effect::RefusesStart, None)
                 .help("kubectl stops here, so this object is not applied. Correct this line, or the one before it.");
             inside

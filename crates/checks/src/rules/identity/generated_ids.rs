@@ -53,7 +53,7 @@ fn drawn_again(drawn: &[Generated<'_>]) -> Option<Finding> {
     let message = format!("the nodes of one cluster are formatted with {count} different random cluster ids");
     let finding = finding(Code::KL133, drawn, message)?.label("a new id for each play or `serial` batch");
     // A later playbook may be given the id on the command line.
-    Some(finding.with_severity(Severity::Warning))
+    Some(finding.severity(Severity::Warning))
 }
 
 fn beside_fixed(cx: &OneCluster<'_>, drawn: &[Generated<'_>]) -> Option<Finding> {
@@ -64,7 +64,7 @@ fn beside_fixed(cx: &OneCluster<'_>, drawn: &[Generated<'_>]) -> Option<Finding>
     let message = format!("{node} is formatted with a random cluster id, but {other} has a fixed one");
     let finding = finding(Code::KL133, drawn, message)?.label("a new id").node(other);
     // The fixed id may be the one that an earlier run has drawn.
-    Some(finding.related(fixed.span, format!("the id of {other}")).with_severity(Severity::Warning))
+    Some(finding.related(fixed.span, format!("the id of {other}")).severity(Severity::Warning))
 }
 
 fn derived_apart(derived: &[Generated<'_>]) -> Option<Finding> {

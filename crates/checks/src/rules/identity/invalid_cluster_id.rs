@@ -45,7 +45,7 @@ fn stored_otherwise(cx: &OneCluster<'_>, node: &Node, id: Slice<'_>, stored: &st
                 node.title()
             ))
             .node(node)
-            .with_severity(Severity::Info)
+            .severity(Severity::Info)
             .effect(Effect::RefusesStart, Some(RefusedBy::Format))
             .key("cluster.id")
     })
@@ -68,7 +68,7 @@ fn left_placeholder(cx: &OneCluster<'_>, id: Slice<'_>, versions: VersionSet) ->
             "Up to Kafka 3.6, kafka-storage format refuses such an id. Generate one with kafka-storage random-uuid, and use \
              it on every node. If a node has data, use the cluster.id in its meta.properties instead.",
         );
-    Some(finding.with_severity(Severity::Warning).key("cluster.id"))
+    Some(finding.severity(Severity::Warning).key("cluster.id"))
 }
 
 fn judge(cx: &OneCluster<'_>, node: Option<&Node>, versions: VersionSet, id: &ClusterId, out: &mut Sink) {
@@ -116,7 +116,7 @@ fn judge(cx: &OneCluster<'_>, node: Option<&Node>, versions: VersionSet, id: &Cl
 
     if !is_refused {
         let finding = node.map_or(finding.clone(), |n| finding.node(n));
-        out.push(finding.with_severity(Severity::Info).effect(Effect::Hygiene, None));
+        out.push(finding.severity(Severity::Info).effect(Effect::Hygiene, None));
         return;
     }
     match node {

@@ -104,7 +104,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         .key("cluster.id");
     // An unknown list of voters may have only this node.
     if !is_sure {
-        finding = finding.with_severity(Severity::Info);
+        finding = finding.severity(Severity::Info);
     }
     for node in &random {
         finding = finding.node(node);
@@ -126,7 +126,7 @@ fn empty(node: &Node) -> Finding {
         ),
     };
     Finding::new(Code::KL131, node.anchor, format!("{node} has no {name}, so its cluster id is empty"))
-        .with_severity(severity)
+        .severity(severity)
         .effect(Effect::Misbehaves, None)
         .help(format!(
             "{older}With an empty id, Kafka cannot tell this cluster apart from another one that has no id. Before the first start, set {name} to the same id on every node; \

@@ -24,14 +24,14 @@ fn in_shared_script(cx: &OneCluster<'_>) -> Option<Finding> {
         .label("a new id each time")
         .help(HELP)
         .precaution(OTHER_CLUSTER_ID)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .key("cluster.id");
     if let Some(word) = &drawn.narrowed_by {
         finding = finding.advise(format!(
             "This assumes that each host runs the script, although \"{word}\" in its path suggests otherwise."
         ));
         if drawn.is_standalone {
-            finding = finding.with_severity(Severity::Info);
+            finding = finding.severity(Severity::Info);
             finding.is_guessed = true;
         }
     }

@@ -254,7 +254,7 @@ fn initial_controllers(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
                  never join it, or it stops. Set KAFKA_INITIAL_CONTROLLERS to <id>@<host>:<port>:<directory \
                  id> of each controller, the same on all.",
         )
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .key(NAME);
     Some(finding)
 }

@@ -28,7 +28,7 @@ fn without_id(node: &Node, image: &Text) -> Finding {
         return finding(node, image, ID).key("node.id");
     }
     let message = format!("{node} has no value for {ID}, which the last Bitnami image with this tag needs");
-    Finding::at(Code::KL603, image.slice(), message).with_severity(Severity::Info).key("node.id")
+    Finding::at(Code::KL603, image.slice(), message).severity(Severity::Info).key("node.id")
 }
 
 /// A broker for ZooKeeper, which starts as a controller without a listener for that.

@@ -29,7 +29,7 @@ fn jmx_port(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     });
 
     let finding = Finding::at(Code::KL602, name.slice(), message)
-        .with_severity(if is_used { Severity::Warning } else { Severity::Info })
+        .severity(if is_used { Severity::Warning } else { Severity::Info })
         .label("read by Confluent's other images")
         .help("Kafka opens no port for JMX. Rename the variable to JMX_PORT.")
         .key(name.as_str());
@@ -46,7 +46,7 @@ fn two_options(node: &Node) -> Option<Finding> {
     let message = format!("confluent-local takes the options in {name} of {node} for a single one");
     let finding = Finding::at(Code::KL612, value.slice(), message)
             .label("several options")
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .help(
                 "The script that waits for Kafka fails, for example with \"Invalid maximum heap size\". Put the heap into KAFKA_HEAP_OPTS, and \
                  other options into JAVA_TOOL_OPTIONS.",
@@ -77,7 +77,7 @@ fn rest_proxy(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
             .help(format!(
                 "confluent-local also starts a REST proxy. Set {NAME} to the address of one of these listeners, or keep a listener at port 29092."
             ))
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .key(NAME);
     Some(finding)
 }

@@ -64,6 +64,6 @@ fn finding(
         .label("no KRaft mode in this image")
         .related_text(&roles.value, "KRaft mode is requested here")
         .help(help)
-        .with_severity(severity)
+        .severity(severity)
         .key("process.roles")
 }

@@ -84,7 +84,7 @@ fn program_logs(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
         .label("the user of this image cannot write to /opt/kafka/logs")
         .help("Java stops with \"Invalid -Xlog option\", so Kafka never runs. Set LOG_DIR to /tmp/logs.")
         .effect(Effect::RefusesStart, Some(RefusedBy::Broker))
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .key("LOG_DIR");
     Some(finding)
 }

@@ -199,10 +199,10 @@ fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Finding> {
         let confluent = matches!(node.image.family, Family::Confluent | Family::ConfluentServer);
         let image = node.image.family == Family::Bitnami || confluent && *key == "process.roles";
         let by = if image { RefusedBy::Image } else { RefusedBy::Config };
-        finding = finding.with_severity(Severity::Error).effect(Effect::RefusesStart, Some(by));
+        finding = finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(by));
     }
     if needed.is_empty() && !lost.iter().any(|l| cost::is_costly_on(node, &l.key, l.value.as_str())) {
-        finding = finding.with_severity(Severity::Info);
+        finding = finding.severity(Severity::Info);
     }
     for lost in lost {
         finding = finding.key(lost.key.as_str());

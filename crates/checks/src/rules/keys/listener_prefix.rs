@@ -50,11 +50,7 @@ fn letter_case(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
         let message = format!("change it to {right}");
         finding = finding.fix(Fix { safety: Safety::Unsafe, message, edits: vec![edit] });
     }
-    Some(
-        finding
-            .with_severity(cost::severity(!cost::is_tuning(own)))
-            .meant([meant_as(owner, setting, &right)]),
-    )
+    Some(finding.severity(cost::severity(!cost::is_tuning(own))).meant([meant_as(owner, setting, &right)]))
 }
 
 /// A variable that writes an underscore or dash of a listener or mechanism name as a single underscore.
@@ -91,7 +87,7 @@ fn underscores(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
         "{} is never read: one underscore in a variable becomes a dot, but Kafka looks for {right}",
         shown(setting)
     );
-    let mut finding = at(Code::KL501, setting, message).with_severity(cost::severity(cost::matters(own)))
+    let mut finding = at(Code::KL501, setting, message).severity(cost::severity(cost::matters(own)))
         .label(if listener.is_some() { "read as a setting of another listener" } else { "unknown key" })
         .help(if has_escapes(image_facts(node), setting.name.as_str()) {
             "Write two underscores for an underscore in the name of a listener or mechanism, and three for a dash."
@@ -141,7 +137,5 @@ fn misspelt(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
         let safety = if only_case { Safety::Safe } else { Safety::Unsafe };
         finding = finding.fix(Fix { safety, message: format!("rename it to {right}"), edits: vec![edit] });
     }
-    Some(
-        finding.with_severity(cost::severity(cost::matters(&near))).meant([meant_as(owner, setting, &right)]),
-    )
+    Some(finding.severity(cost::severity(cost::matters(&near))).meant([meant_as(owner, setting, &right)]))
 }

@@ -40,7 +40,7 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
         format!("{} is a {kind} setting and has no effect on {article} {}", shown(setting), owner.what);
     let finding = at(Code::KL506, setting, message).label(format!("only for a {kind}"));
     Some(match loss::instead(owner, setting) {
-        Some(instead) => finding.help(format!("{instead} {advice}")).with_severity(Severity::Warning),
+        Some(instead) => finding.help(format!("{instead} {advice}")).severity(Severity::Warning),
         None => finding.help(format!("{why} {advice}")),
     })
 }

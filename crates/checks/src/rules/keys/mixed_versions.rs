@@ -62,7 +62,7 @@ pub(crate) fn allow_upgrades(found: &mut [Finding], earlier: &Model, now: &Loade
 fn not_upgraded_yet(warning: &Finding, node: &Node, controller: &Node, release: MinorRelease) -> Finding {
     let message = format!("{node} still runs Kafka {release}, while {controller} has a newer release");
     let mut hint = Finding::new(Code::KL508, warning.primary.span, message)
-        .with_severity(Severity::Info)
+        .severity(Severity::Info)
         .label("not upgraded yet")
         .help(
             "This is only a hint because the cluster was already in the earlier files, and its disks keep their \

@@ -79,7 +79,7 @@ fn removed(owner: &Owner<'_>, setting: &Setting, known: VersionSet) -> Option<Fi
         && instead.peek().is_some_and(|key| cost::matters(key))
         && instead.all(|key| owner.settings.get(key).is_none())
     {
-        finding = finding.with_severity(Severity::Warning);
+        finding = finding.severity(Severity::Warning);
     }
     Some(renamed(owner, setting, change, finding))
 }
@@ -126,7 +126,7 @@ fn not_yet(owner: &Owner<'_>, setting: &Setting, known: VersionSet) -> Option<Fi
     // Kafka's own examples for one broker have these, and they are needed after an upgrade.
     let is_for_later = setting.key().starts_with("share.coordinator.state.topic.");
     if !sure || is_for_later || !cost::matters(setting.key()) {
-        finding = finding.with_severity(Severity::Info);
+        finding = finding.severity(Severity::Info);
     }
     Some(finding)
 }

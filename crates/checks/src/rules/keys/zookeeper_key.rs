@@ -44,7 +44,7 @@ pub(super) fn judge(owner: &Owner<'_>, settings: &[&Setting]) -> Option<Finding>
     };
     let mut finding = at(Code::KL507, first, message).label("not read").help(help);
     if loses_migration {
-        finding = finding.with_severity(Severity::Warning);
+        finding = finding.severity(Severity::Warning);
     }
     for other in others {
         finding = finding.related(other.name.span(), "not read either").key(other.key());

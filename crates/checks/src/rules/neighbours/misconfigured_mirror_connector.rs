@@ -115,7 +115,7 @@ fn converters(connector: &Connector, worker: Option<&Neighbour>) -> Option<Findi
         ))
         .key(*first);
     // Many records have no headers.
-    Some(if what == "header" { finding.with_severity(Severity::Info) } else { finding })
+    Some(if what == "header" { finding.severity(Severity::Info) } else { finding })
 }
 
 /// Checkpoints are for the topics whose names the policy gives.

@@ -55,7 +55,7 @@ fn of_connector(connector: &Connector) -> Option<Finding> {
         .any(|(key, _)| key.as_str().split_once('.').is_some_and(|(_, own)| cost::matters(own)));
     let (key, right) = ignored.next()?;
     let finding = Finding::at(Code::KL876, key.slice(), format!("{key} has no effect in a connector"))
-        .with_severity(cost::severity(is_costly))
+        .severity(cost::severity(is_costly))
         .label("only a worker reads this key")
         .help(format!("The connector keeps the value of its worker. Write {right}."))
         .fix_if(fix)

@@ -26,7 +26,7 @@ fn of_program(neighbour: &Neighbour) -> Option<Finding> {
     let (names, at) = names(file)?;
     (needs_it && !names.iter().any(|name| name == "KafkaClient")).then(|| {
         finding(file, at, &names, &neighbour.title(), "KafkaClient")
-            .with_severity(Severity::Error)
+            .severity(Severity::Error)
             .help("A program that connects to Kafka only reads the section KafkaClient. Rename the section, or add one with the program's user and password.")
     })
 }

@@ -57,7 +57,7 @@ fn too_old(client: &Client, used: &UsedLibrary) -> Option<Finding> {
     is_old.then(|| {
         Finding::at(Code::KL816, used.text.slice(), message)
             .label("its requests are too old")
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .related(client.anchor, "the container that is built with it")
             .help(format!(
                 "From 4.0 on, brokers close the connection when they get requests that old. Use release {} or later.",
@@ -76,7 +76,7 @@ fn old_protocol(client: &Client) -> Option<Finding> {
     );
     let finding = Finding::new(Code::KL816, place, message)
             .label("older than Kafka 0.11")
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .help("From 4.0 on, brokers close the connection when they get requests that old. Set version 2.1 or later here.")
             .key("version");
     Some(finding)
@@ -97,7 +97,7 @@ fn without_groups(client: &Client, used: &UsedLibrary) -> Option<Finding> {
         let message = format!("consumer groups of {} do not work: Kafka 4.0.0 does not answer {name} {release}", mention(&client.name));
         Finding::at(Code::KL816, used.text.slice(), message)
             .label("joins groups with a request that is too old")
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .related(client.anchor, "the container that is built with it")
             .help(format!(
                 "Only Kafka 4.0.0 lacks version 1 of JoinGroup. Run 4.0.1 or later, or use {name} {} or later.",
@@ -115,7 +115,7 @@ fn scheme(client: &Client, used: &UsedLibrary) -> Option<Finding> {
         format!("{} uses {name}, which does not accept the scheme {scheme} in {key}", mention(&client.name));
     let finding = Finding::new(Code::KL817, place, message)
             .label("only Kafka's own clients skip a scheme")
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .related_text(&used.text, "the library")
             .help(
                 "It takes the scheme for a part of the address, so it never connects. Write only host and port, such as `kafka:9092`, \

@@ -71,7 +71,7 @@ fn judge(cx: &Context<'_>, neighbour: &Neighbour, need: &ZooKeeper) -> Option<Fi
     };
     let is_certain = counts == Some(true)
         && (need.key.is_none() || neighbour.is_started_by_image || neighbour.program.takes_options);
-    Some(finding.with_severity(if is_certain { Severity::Error } else { Severity::Warning }).help(help))
+    Some(finding.severity(if is_certain { Severity::Error } else { Severity::Warning }).help(help))
 }
 
 /// May there be a ZooKeeper where the program looks for it?

@@ -47,7 +47,7 @@ fn in_file(neighbour: &Neighbour, renamed: &Renamed) -> Option<Finding> {
     let message = format!("{} does not know {}", neighbour.title(), from.trim_end_matches('.'));
     let (when, other) = if is_ahead(renamed) { ("still", "a newer") } else { ("now", "an older") };
     let finding = Finding::at(Code::KL823, old.name.slice(), message)
-            .with_severity(Severity::Error)
+            .severity(Severity::Error)
             .effect(Effect::RefusesStart, None)
             .label(format!("{when} called {}", to.trim_end_matches('.')))
             .help(format!("This release does not start with settings that it does not know. Rename this part of the file, or use {other} release."))

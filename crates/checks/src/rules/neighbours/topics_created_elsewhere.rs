@@ -49,7 +49,7 @@ fn finding(neighbour: &Neighbour) -> Option<Finding> {
                 "The admin client does not know this address and uses the default. Set spring.kafka.bootstrap-servers, which holds for \
                  all clients.",
             )
-            .with_severity(if neighbour.code.replicas.is_some() { Severity::Warning } else { Severity::Info })
+            .severity(if neighbour.code.replicas.is_some() { Severity::Warning } else { Severity::Info })
             .key(known.key());
     Some(finding)
 }

@@ -42,7 +42,7 @@ fn list(neighbour: &Neighbour) -> Vec<Finding> {
                      configuration file, or choose one without a comma."
                         .to_owned(),
                 )
-                .with_severity(Severity::Error),
+                .severity(Severity::Error),
             );
         }
     }

@@ -107,7 +107,7 @@ fn without_prefix(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
     // Connectors often have converters of their own.
     let has_own =
         cx.model.connectors.iter().any(|connector| connector.settings.get("value.converter").is_some());
-    let finding = if has_own { finding.with_severity(Severity::Info) } else { finding };
+    let finding = if has_own { finding.severity(Severity::Info) } else { finding };
     Some(lost.fold(finding, |finding, other| finding.related_text(&other.name, "needs the prefix, too")))
 }
 

@@ -49,7 +49,7 @@ fn at_voter(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Finding> {
     let finding = Finding::at(Code::KL802, asked.place, message)
         .label("answered by a controller")
         .related_value(voter.entry, "the same address as a voter")
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .help("The tool fails, because a controller does not answer clients.")
         .advise("Write the address of a broker.")
         .key("--bootstrap-server");

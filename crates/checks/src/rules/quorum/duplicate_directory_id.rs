@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let finding = Finding::at(Code::KL135, id.slice(), message)
                     .label("copied from the other broker")
                     .related_text(theirs, format!("the same on {}", other.title()))
-                    .with_severity(if is_certain { Severity::Error } else { Severity::Warning })
+                    .severity(if is_certain { Severity::Error } else { Severity::Warning })
                     .help(
                         "The controller accepts only the first of them. If the new broker has no data of its own, move its directory aside, and format it with the \
                          cluster id of the others: this creates a new directory.id.",

@@ -43,7 +43,7 @@ fn in_initial_controllers(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
             first.id?, second.id?
         );
         let finding = Finding::at(Code::KL136, second.entry, message)
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .label("the same as before")
             .related_value(first.entry, "also here")
             .help("The other voters reach only one of the two.")

@@ -36,7 +36,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 .node(listed.node)
                 .key("controller.quorum.voters");
             if same {
-                finding = finding.with_severity(Severity::Warning).effect(Effect::Hygiene, None);
+                finding = finding.severity(Severity::Warning).effect(Effect::Hygiene, None);
             }
             out.push(finding);
         }
@@ -46,7 +46,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// If a template makes the voter list of the ids of the nodes, an id that is used twice is also listed twice.
 pub(super) fn leave_to_node_ids(cx: &Context<'_>, found: &mut [Finding]) {
     let start = |span: Span| cx.sources.origin(Span { end: span.start + 1, ..span });
-    let twice = found.iter().filter(|one| one.code == Code::KL101 && one.severity() == Severity::Error);
+    let twice = found.iter().filter(|one| one.code == Code::KL101 && one.is_error());
     let ids = HashSet::from_iter(twice.flat_map(Finding::labels).map(|(label, _)| start(label.span)));
 
     for own in found.iter_mut().filter(|one| one.code == Code::KL112) {

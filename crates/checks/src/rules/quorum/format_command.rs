@@ -134,7 +134,7 @@ fn of_unknown_node(versions: VersionSet, newer: Option<NewerRelease>, format: &F
             fault.message = format!("{} (refused by Kafka {})", fault.message, on.describe());
         }
         let finding = place(format, &fault).effect(Effect::RefusesStart, Some(RefusedBy::Format));
-        let finding = finding.with_severity(if all { Severity::Error } else { Severity::Warning });
+        let finding = finding.severity(if all { Severity::Error } else { Severity::Warning });
         out.push(allow_for_new_value(finding, &fault, format, newer));
     }
 }

@@ -82,7 +82,7 @@ fn combined(node: &Node, flag: &Setting) -> Finding {
              Migrate with new nodes that have process.roles=controller, or remove this setting if the \
              migration is complete.",
         )
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .effect(Effect::CannotJoin, None)
         .node(node)
         .key(FLAG)

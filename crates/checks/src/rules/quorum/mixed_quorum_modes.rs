@@ -77,7 +77,7 @@ fn has_leftover((node, own): Own<'_>, (controller, theirs): Own<'_>) -> Finding 
     Finding::at(Code::KL122, own.place(), message)
         .label("only used to find the first controller")
         .related_value(theirs.place(), "makes the quorum dynamic")
-        .with_severity(Severity::Info)
+        .severity(Severity::Info)
         .effect(Effect::Hygiene, None)
         .help("This works, but the list is not updated when controllers change. Use controller.quorum.bootstrap.servers on every node.")
         .node(node)

@@ -41,7 +41,7 @@ fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
     let message =
         format!("{key} has port {port}{onward}, but the controller listener of {first} is on {own}");
     let finding = Finding::at(code, asked.address.port, message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label("no controller listens here")
         .related_value(listener.entry, "the controller listener")
         .help("Unless something forwards this port, the nodes do not find the controller.")

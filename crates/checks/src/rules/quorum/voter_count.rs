@@ -40,7 +40,7 @@ fn even(list: &Listed<'_>, count: usize, matters: bool) -> Finding {
         finding
             .label("if either fails, the cluster stops")
             // On one machine, they usually fail together.
-            .with_severity(if matters { Severity::Warning } else { Severity::Info })
+            .severity(if matters { Severity::Warning } else { Severity::Info })
             .effect(Effect::Misbehaves, None)
             .help(
                 "Two controllers are less reliable than one, because a majority needs both. Use three, or \
@@ -72,7 +72,7 @@ fn single(cx: &OneCluster<'_>, list: &Listed<'_>) -> Option<Finding> {
     let message = format!("{brokers} brokers depend on a single controller");
     let finding = Finding::at(Code::KL141, list.setting.place(), message)
         .label("the only voter")
-        .with_severity(if production { Severity::Warning } else { Severity::Info })
+        .severity(if production { Severity::Warning } else { Severity::Info })
         .help(
             "This controller has the only copy of the metadata, and no partition gets a new leader while it \
              is down. Use three controllers in production.",

@@ -86,7 +86,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     };
     let mut finding = Finding::at(Code::KL118, first.1.entry, message)
         .label("none of the files configures this controller")
-        .with_severity(severity)
+        .severity(severity)
         .help(why)
         .advise(advice)
         .key("controller.quorum.voters");

@@ -80,7 +80,7 @@ fn lost(cx: &Context<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]) -
     };
     let mut finding = Finding::at(code, setting.place(), message)
         .label("only on the brokers")
-        .with_severity(severity)
+        .severity(severity)
         .help(help)
         .fix_if(Assignments::fix_numbers(cx, controllers.iter().copied(), &[key], value))
         .key(key);

@@ -70,7 +70,7 @@ pub(crate) fn check<'m>(cx: &OneCluster<'m>, out: &mut Sink) {
         .fix_if(Assignments::fix_all(cx, &Vec::from_iter(brokers.iter().copied().map(raised))));
     let is_for_transactions = keys.iter().all(|key| key.starts_with("transaction."));
     if is_for_transactions && !cx.is_production(cx.cluster) && transactions::user(cx).is_none() {
-        finding = finding.with_severity(Severity::Info);
+        finding = finding.severity(Severity::Info);
     }
     for key in &keys {
         finding = finding.key(*key);

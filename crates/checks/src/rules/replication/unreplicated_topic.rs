@@ -42,7 +42,7 @@ fn by_default<'m>(cx: &OneCluster<'m>) -> Option<Finding> {
             .label(format!("the node {first} uses the default")),
     };
     let finding = single.fold(
-        finding.with_severity(Severity::Warning).node(first).key(FACTOR),
+        finding.severity(Severity::Warning).node(first).key(FACTOR),
         |finding, (node, setting)| {
             let place = setting.map_or(node.anchor, |setting| setting.place().span());
             finding.node(node).related(place, format!("1 on {node}"))
@@ -87,7 +87,7 @@ fn by_commands(cx: &OneCluster<'_>, out: &mut Sink) {
     );
     let finding = Finding::at(Code::KL318, first.slice(), message)
         .label("only one copy")
-        .with_severity(if cx.is_production(cx.cluster) { Severity::Warning } else { Severity::Info })
+        .severity(if cx.is_production(cx.cluster) { Severity::Warning } else { Severity::Info })
         .help(format!("{LOST} Write --replication-factor 3."))
         .fix_if(Fix::replace_all(single.iter().map(|(_, factor)| (factor.slice().trim(), 3))))
         .key("replication.factor")

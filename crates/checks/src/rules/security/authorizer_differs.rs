@@ -97,7 +97,7 @@ fn principal_builder(cx: &OneCluster<'_>) -> Option<Finding> {
             .help(format!(
                 "The controllers decide who may create topics and ACLs, and may not understand the users that the brokers pass on. Set the same {KEY} on all controllers."
             ))
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .node(broker)
             .node(controller)
             .key(KEY);

@@ -39,7 +39,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let finding = Finding::at(Code::KL235, setting.place(), message)
         .label("differs from the other nodes")
         .related_value(theirs.place(), format!("on {}", leader.node.title()))
-        .with_severity(if is_certain { Severity::Error } else { Severity::Warning })
+        .severity(if is_certain { Severity::Error } else { Severity::Warning })
         .help(
             "From Kafka 3.9 on, a node looks up the address of the leader by this name, and stops if \
              the leader does not have it.",

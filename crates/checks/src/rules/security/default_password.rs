@@ -42,7 +42,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             if is_images(node) { "the image's default, or one from an example" } else { "from an example" };
         let finding = Finding::at(Code::KL709, login.place, message)
             .label(label)
-            .with_severity(if cx.settings_of(node).production { Severity::Warning } else { Severity::Info })
+            .severity(if cx.settings_of(node).production { Severity::Warning } else { Severity::Info })
             .help(
                 "Anyone who can reach the listener can log in with the rights of a broker. Choose a \
                      password of your own, and set it on all nodes.",

@@ -18,7 +18,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         let for_quorum = for_quorum.iter().filter(|listener| is_reachable(cx, listener));
         found.extend(for_clients.iter().chain(for_quorum).filter_map(|listener| without_login(cx, listener)));
     }
-    out.extend(found.into_iter().map(|finding| finding.with_severity(severity).key("listeners")));
+    out.extend(found.into_iter().map(|finding| finding.severity(severity).key("listeners")));
 }
 
 /// KL707.

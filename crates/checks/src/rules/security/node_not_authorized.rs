@@ -43,11 +43,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             if let Some((call, user)) = found {
                 let found = finding(call, server, &guard, &user);
                 let found = cause(&found, server.node, &guard, &user).unwrap_or(found);
-                out.push(if server.node.is_complete() {
-                    found
-                } else {
-                    found.with_severity(Severity::Warning)
-                });
+                out.push(if server.node.is_complete() { found } else { found.severity(Severity::Warning) });
                 reported.push(user);
             }
         }
@@ -142,7 +138,7 @@ fn cause(refused: &Finding, server: &Node, guard: &Guard<'_>, user: &str) -> Opt
         |entry: &str| joined_users(entry).nth(1).is_some() && joined_users(entry).any(|name| name == user);
     let entry = principal::entries(&guard.users?.value).find(|entry| has_user(entry.as_str()))?;
     let finding = commas(server, entry).node(server).harm(refused.damage());
-    Some(finding.with_severity(refused.severity()).effect(refused.effect, None).help(format!(
+    Some(finding.severity(refused.current_severity()).effect(refused.effect, None).help(format!(
         "None of them is a super user, so the nodes themselves, which connect as User:{user}, are locked out. Separate the entries with \
          semicolons on every node: User:admin;User:broker."
     )))
@@ -176,7 +172,7 @@ fn finding(call: &Call<'_>, server: &Call<'_>, guard: &Guard<'_>, user: &str) ->
         }
         Side::Controllers => "The controllers refuse its requests, and it shuts down or never registers.",
         Side::Brokers => {
-            finding = finding.with_severity(Severity::Warning).effect(Effect::Misbehaves, None);
+            finding = finding.severity(Severity::Warning).effect(Effect::Misbehaves, None);
             "Unless an ACL allows it, brokers cannot fetch from each other, and nothing is replicated."
         }
     };

@@ -78,7 +78,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let finding = finding(format!(
         "{title} starts, but never fetches the signing keys from {address}, so it accepts forged tokens"
     ));
-    out.push(finding.with_severity(Severity::Warning).effect(Effect::DataAtRisk, None).help(format!(
+    out.push(finding.severity(Severity::Warning).effect(Effect::DataAtRisk, None).help(format!(
         "Kafka 4.1.0 and 4.1.1 do not check the signatures of tokens by default. First add \
          -D{PROPERTY}={address} to KAFKA_OPTS, then upgrade to 4.1.2 or later."
     )));

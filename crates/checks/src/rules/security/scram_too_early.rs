@@ -66,7 +66,7 @@ fn in_format(cx: &OneNode<'_>) -> Option<Finding> {
 
     let message = "the image is set to create SCRAM users, which needs Kafka 3.5 or later without ZooKeeper";
     let finding = Finding::at(Code::KL731, cx.image_of(cx.node)?.slice(), message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .effect(Effect::RefusesStart, Some(RefusedBy::Format))
         .label(format!("Kafka {}", cx.node.versions.describe()))
         .help(format!("This release has no --add-scram, so formatting the storage fails. Upgrade Kafka, or set {source} to PLAIN."));

@@ -35,7 +35,7 @@ fn finding(node: &Node, setting: &Setting, name: Slice<'_>, text: &str) -> Optio
     {
         let help =
             "It has no effect, because the brokers do not use SASL with each other. Remove the setting.";
-        return Some(finding.with_severity(Severity::Info).help(help));
+        return Some(finding.severity(Severity::Info).help(help));
     }
     Some(finding.help(
         "No client can log in with it, and Kafka does not start if a mechanism has no login. Use PLAIN, \

@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let mut f = finding(setting, &mention(producer.name), bytes, limit, key);
             // Only the default batch size exceeds the limit.
             if batch.is_none() {
-                f = f.with_severity(Severity::Info);
+                f = f.severity(Severity::Info);
             }
             if let (Some(_), Some((_, other))) = (batch, cap) {
                 f = f.related_value(other.value.slice().trim(), "the lower limit");

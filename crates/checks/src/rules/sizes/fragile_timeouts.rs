@@ -61,7 +61,7 @@ fn heartbeat(node: &Node, controller: &Node, session: Number<'_>) -> Option<Find
     };
     let mut finding = Finding::at(Code::KL405, setting.place(), message)
         .label(if is_sure { "the broker is removed again and again" } else { "one late heartbeat is enough" })
-        .with_severity(if is_sure { Severity::Error } else { Severity::Warning })
+        .severity(if is_sure { Severity::Error } else { Severity::Warning })
         .help(format!("{help} Set {BEAT} to at most half of the controllers' {SESSION}."))
         .node(node)
         .node(controller)
@@ -83,7 +83,7 @@ fn no_session(node: &Node) -> Option<Finding> {
     let message = format!("{node}: {MIN_SESSION} is {}, above {MAX_SESSION} of {}", least.value, most.value);
     let finding = Finding::at(Code::KL405, setting.place(), message)
         .label("no value is between the two")
-        .with_severity(Severity::Error)
+        .severity(Severity::Error)
         .help(format!(
             "The broker rejects every consumer that uses the classic group protocol (InvalidSessionTimeoutException). Lower {MIN_SESSION}, or raise {MAX_SESSION}."
         ))

@@ -69,5 +69,5 @@ fn finding(cx: &OneNode<'_>, limit: &Limit) -> Option<Finding> {
     let clients = cx.model.clients.iter().filter(|client| cx.concerns(client.anchor.file, node));
     let is_known =
         clients.flat_map(Client::all_settings).any(|settings| settings.get(limit.client).is_some());
-    Some(if is_known { finding.with_severity(Severity::Info) } else { finding })
+    Some(if is_known { finding.severity(Severity::Info) } else { finding })
 }

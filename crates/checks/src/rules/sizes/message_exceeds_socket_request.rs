@@ -50,7 +50,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let name = format!("max.message.bytes of topic {}", topic.name);
             let f = finding(node, value.slice(), "max.message.bytes", &name, bytes, cap, what);
             let is_own = what.key == SEGMENT.key && own.is_some();
-            out.push(if is_own { f.with_severity(Severity::Error) } else { f });
+            out.push(if is_own { f.severity(Severity::Error) } else { f });
         }
     }
 }
@@ -68,7 +68,7 @@ pub(super) fn of_producer(compared: &Comparison<'_>) -> Option<Finding> {
         compared.condition(cap.bytes)
     );
     let finding = with_message(node, producer.value?, key, message, cap, SOCKET);
-    Some(if compared.may_shrink_to(cap.bytes) { finding.with_severity(Severity::Info) } else { finding })
+    Some(if compared.may_shrink_to(cap.bytes) { finding.severity(Severity::Info) } else { finding })
 }
 
 struct Cap {
@@ -118,9 +118,9 @@ fn with_message(
         .key(what.key);
     let Some(lower) = cap.setting.filter(|s| s.origin != Origin::Image) else {
         // This limit is a default, and nearly every message is far below it.
-        return finding.with_severity(Severity::Info);
+        return finding.severity(Severity::Info);
     };
     let finding = finding.related_value(lower.value.slice().trim(), "the lower limit");
     // Only messages near the limit fail at the socket.
-    if what.key == SOCKET.key { finding.with_severity(Severity::Warning) } else { finding }
+    if what.key == SOCKET.key { finding.severity(Severity::Warning) } else { finding }
 }

@@ -47,7 +47,7 @@ fn not_expanded(node: &Node) -> Option<Finding> {
                 "Kafka creates a folder with this name in the folder where it is started, so the data seems to be gone if it is started from \
                  elsewhere. Write the whole path, beginning with a slash.",
             )
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .effect(Effect::DataAtRisk, None)
             .node(node)
             .key(setting.key());
@@ -65,7 +65,7 @@ fn empty_metadata_dir(node: &Node) -> Option<Finding> {
     let finding = Finding::at(Code::KL301, setting.place(), message)
         .label("does not fall back to log.dirs")
         .help("Kafka writes the cluster's metadata there, and does not find it if it is started from elsewhere. Remove the line, or write an absolute path.")
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .effect(Effect::DataAtRisk, None)
             .node(node)
             .key(setting.key());

@@ -80,7 +80,7 @@ fn no_key_store(channel: &Channel<'_>) -> Option<Finding> {
     if channel.is_between_brokers() {
         return refusal(channel.node, VersionSet::all(), RefusedBy::Broker, finding);
     }
-    let finding = finding.node(channel.node).with_severity(Severity::Warning);
+    let finding = finding.node(channel.node).severity(Severity::Warning);
     Some(finding.effect(channel.failure(), None))
 }
 
@@ -124,7 +124,7 @@ fn mixed_up_stores(channel: &Channel<'_>) -> Option<Finding> {
         .help("Without a key, every TLS handshake fails. Name the key store, which has the node's own key and certificate.")
         .node(channel.node)
         .key(location.key())
-        .with_severity(Severity::Warning);
+        .severity(Severity::Warning);
     Some(finding.effect(channel.failure(), None))
 }
 
@@ -151,7 +151,7 @@ fn unread_trust_store(channel: &Channel<'_>) -> Option<Finding> {
         )
         .node(channel.node)
         .key(location.key())
-        .with_severity(Severity::Warning);
+        .severity(Severity::Warning);
     Some(finding.effect(channel.failure(), None))
 }
 

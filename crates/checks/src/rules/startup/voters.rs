@@ -105,7 +105,7 @@ fn entries(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) 
                 .label(format!("Kafka ignores `{skipped}`"))
                 .help("Kafka looks for this voter on the wrong host, and other releases refuse to start.")
                 .advise("Write a host name that has only letters, digits, `-`, `.` and `_`.")
-                .with_severity(Severity::Warning)
+                .severity(Severity::Warning)
                 .effect(Effect::CannotJoin, None)
                 .key("controller.quorum.voters");
             out.push(finding);

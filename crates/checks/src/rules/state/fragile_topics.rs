@@ -103,7 +103,7 @@ fn unreplicated(cx: &OneCluster<'_>, topics: &[Fragile<'_>], brokers: &Brokers<'
     let message =
         format!("{} a single replica, although the cluster has {} brokers", have(topics), brokers.count);
     let finding = Finding::new(Code::KL318, topics.first()?.place, message)
-        .with_severity(if cx.is_production(cx.cluster) { Severity::Warning } else { Severity::Info })
+        .severity(if cx.is_production(cx.cluster) { Severity::Warning } else { Severity::Info })
         .label("only one copy")
         .help("A partition is offline while its broker is down, and lost with that broker's disk.")
         .advise(brokers.tools.run(Task::SetReplicas(brokers.count.min(3))));

@@ -45,7 +45,7 @@ fn ids_in_use(cx: &OneState<'_>, out: &mut Sink) {
             "the new node {node} gets the node id {id}, which is already in use in the running cluster"
         );
         let finding = Finding::at(Code::KL101, setting.place(), message)
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .label("already in use")
             .related(*place, "in the running cluster")
             .help("Two nodes with the same id cannot both join.")

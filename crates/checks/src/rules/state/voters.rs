@@ -37,7 +37,7 @@ fn other_ids(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
         describe(quorum.voters.keys())
     );
     let finding = Finding::at(Code::KL116, first.settings.get(VOTERS)?.place(), message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label("in the files")
         .related(quorum.span, "in the running cluster")
         .key(VOTERS)
@@ -63,7 +63,7 @@ fn other_port(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
     let message =
         format!("the files have the port {} for voter {id}, but it runs at {address}", voter.port()?);
     let finding = Finding::at(Code::KL116, voter.entry, message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label("in the files")
         .related(real.span, "in the running cluster")
         .help("A node that starts with this list does not reach that controller.")
@@ -107,7 +107,7 @@ fn without_vote(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
 
     let broker = cx.nodes(cx.cluster).find(|node| node.is_broker()).unwrap_or(first);
     let finding = Finding::at(Code::KL114, first.id_setting()?.place(), message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
         .label("a controller in the files")
         .related(quorum.span, "not among these")
@@ -137,7 +137,7 @@ fn not_in_files(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
     let message =
         format!("the running quorum has {}, but the files have no such controller", describe(&others));
     let finding = Finding::new(Code::KL116, first.anchor, message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
         .label("a controller of this quorum")
         .related(quorum.voters.get(others.first()?)?.span, "not in the files")

@@ -31,7 +31,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
     let lost: Vec<Lost<'_>> = cx.members().filter_map(|node| lost(cx, node)).collect();
     let Some(finding) = finding(cx, &lost, kept) else { return };
-    out.push(if is_single { finding.with_severity(Severity::Info) } else { finding });
+    out.push(if is_single { finding.severity(Severity::Info) } else { finding });
 }
 
 /// The container of a node, if its mounts show what becomes of the data.

@@ -106,7 +106,7 @@ fn finding(node: &Node, setting: &Setting, harmful: &Harmful) -> Option<Finding>
     (harmful.is_harmful)(value, node).then(|| {
         Finding::at(Code::KL321, setting.place(), format!("{node} sets {} to {value}", harmful.key))
             .label("valid, but harmful")
-            .with_severity(harmful.severity)
+            .severity(harmful.severity)
             .effect(harmful.effect, None)
             .harm(harmful.harm.clone())
             .help(harmful.help)

@@ -141,5 +141,5 @@ fn hours(node: &Node) -> Option<(i64, Option<&Setting>)> {
 
 fn refuses(node: &Node, finding: Finding) -> Option<Finding> {
     let found = refusal(node, VersionSet::since((3, 6, 0)), RefusedBy::Broker, finding)?;
-    Some(found.with_severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Broker)))
+    Some(found.severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Broker)))
 }

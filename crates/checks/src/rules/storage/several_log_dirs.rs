@@ -36,7 +36,7 @@ fn several(node: &Node) -> Option<Finding> {
         let is_later = node.versions.within(VersionSet::since((3, 9, 0)));
         return match key {
             PROTOCOL if !is_later => refusal(node, refusing, RefusedBy::Format, old),
-            _ => is_later.then(|| old.with_severity(Severity::Warning)),
+            _ => is_later.then(|| old.severity(Severity::Warning)),
         };
     }
 

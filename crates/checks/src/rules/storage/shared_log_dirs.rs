@@ -128,7 +128,7 @@ fn finding(cx: &OneCluster<'_>, users: &[User<'_>]) -> Option<Finding> {
     if node.process.is_none() && !is_one_machine(node, first) {
         let assumption =
             "This assumes that the nodes run on one machine, because they have the same address.";
-        finding = finding.with_severity(Severity::Warning).advise(assumption);
+        finding = finding.severity(Severity::Warning).advise(assumption);
     } else if node.process.is_none() && node.host.is_none() && node.run_volumes.is_empty() {
         // Containers on the host's network share its address, but not its disk.
         finding = finding.advise("This assumes that the nodes share one file system.");

@@ -49,7 +49,7 @@ fn between_checks(node: &Node, setting: &Setting) -> Option<Finding> {
         Finding::at(Code::KL320, setting.place(), message)
             .label("shorter than the time between two checks")
             .help(format!("Messages stay longer than this says. Set {INTERVAL} to {ms} or less."))
-            .with_severity(Severity::Info)
+            .severity(Severity::Info)
             .node(node)
             .key(KEY)
     })

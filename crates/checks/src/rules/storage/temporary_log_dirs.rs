@@ -26,7 +26,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         format!("{} stores its data in {}", node.title(), dir.path),
     )
     .label(label)
-    .with_severity(severity(cx))
+    .severity(severity(cx))
     .help(
         "Many systems empty /tmp at a restart or after some days, and the node then loses its data and \
              its identity.",

@@ -94,7 +94,7 @@ fn lost_backslashes(cx: &Context<'_>, property: &Property) -> Option<Finding> {
         .label("Java drops single backslashes")
         .help(format!("In a properties file, a backslash starts an escape. {advice}"))
         .key(key)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
         .fix(Fix {
             safety: Safety::Unsafe,
@@ -117,7 +117,7 @@ fn in_password(cx: &Context<'_>, property: &Property) -> Option<Finding> {
             .label("Java drops single backslashes")
             .help("In a properties file, a backslash starts an escape, so the password is wrong. Double each backslash.")
             .key(key)
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .effect(Effect::Misbehaves, None)
     })
 }

@@ -144,5 +144,5 @@ fn finding(all: &[Unseen<'_>], by: RefusedBy) -> Option<Finding> {
     if all.iter().any(|u| u.is_refused) {
         return Some(finding.effect(Effect::RefusesStart, Some(by)));
     }
-    Some(finding.with_severity(Severity::Warning).effect(Effect::Misbehaves, None))
+    Some(finding.severity(Severity::Warning).effect(Effect::Misbehaves, None))
 }

@@ -126,7 +126,9 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
         let mut unset = unset_variable::findings(cx, p, unset);
         variable_uses::narrow(cx, p, deployment, &mut unset);
         out.extend(
-            unset.into_iter().filter(|finding| !nodes.is_empty() || finding.severity() != Severity::Info),
+            unset
+                .into_iter()
+                .filter(|finding| !nodes.is_empty() || finding.current_severity() != Severity::Info),
         );
         for finding in out.iter_mut().skip(start) {
             finding.cluster = cluster;
@@ -219,7 +221,7 @@ fn undeclared(
     } else {
         Severity::Info
     };
-    Some(if is_needed(&first) { finding } else { finding.with_severity(otherwise) })
+    Some(if is_needed(&first) { finding } else { finding.severity(otherwise) })
 }
 
 /// Usually all nodes have the quotes. KL130 reports cluster ids that differ, and KL132 one that is refused.
@@ -304,13 +306,13 @@ fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sin
             let same = cx.sources.text(*first) == cx.sources.text(*second) || written(first) == written(second);
             let mut finding =
                 Finding::new(Code::KL005, *second, format!("{name} is set twice for {service}; the last one wins"))
-                    .with_severity(cost::severity(!is_tuning(name)))
+                    .severity(cost::severity(!is_tuning(name)))
                     .label(if same { "same value again" } else { "this one overrides the other" })
                     .related(*first, if same { "first time" } else { "this one is ignored" })
                     .help("In list form, Compose silently uses the last entry. Keep the right one and remove the other.")
                     .key(name.clone());
             if same {
-                finding = finding.with_severity(Severity::Info).effect(Effect::Hygiene, None);
+                finding = finding.severity(Severity::Info).effect(Effect::Hygiene, None);
             }
             out.push(finding);
         }
@@ -325,11 +327,11 @@ fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sin
                 && value.as_str().trim_start_matches(['"', '\'']).starts_with('-');
             out.push(if is_option {
                 finding
-                    .with_severity(Severity::Error)
+                    .severity(Severity::Error)
                     .effect(Effect::RefusesStart, Some(RefusedBy::Image))
                     .help("Java takes the text in quotes for the name of a class: `Could not find or load main class`. Remove the quotes.")
             } else if matches!(name.trim_start_matches("CONNECT_"), "KEY_CONVERTER" | "VALUE_CONVERTER") {
-                finding.with_severity(Severity::Error).help("The worker finds no class whose name has quotes, and ends. Remove them.")
+                finding.severity(Severity::Error).help("The worker finds no class whose name has quotes, and ends. Remove them.")
             } else {
                 finding.idle_if(is_label(name), "the value is only compared with others of its kind")
             });

@@ -8,7 +8,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let message = format!("{} cannot parse this YAML: {why}", neighbour.title());
         let finding = Finding::new(Code::KL002, *span, message);
         // Its own parser may accept more.
-        let finding = finding.label("here").with_severity(Severity::Warning).effect(Effect::Misbehaves, None);
+        let finding = finding.label("here").severity(Severity::Warning).effect(Effect::Misbehaves, None);
         out.push(finding.help("The program gets none of these settings. Check the indentation and the quotes here and on the line before."));
     }
 }

@@ -42,13 +42,13 @@ fn duplicate(before: &Property, after: &Property, out: &mut Sink) {
         after.key.slice(),
         format!("{key} is set more than once; the last one wins"),
     )
-    .with_severity(cost::severity(!cost::is_tuning(key)))
+    .severity(cost::severity(!cost::is_tuning(key)))
     .label(if same { "same value again" } else { "set again here" })
     .related_value(before.key.slice(), if same { "first time" } else { "this one is ignored" })
     .help("Kafka silently uses the last value. Keep only the right one.")
     .key(key);
     if same {
-        finding = finding.with_severity(Severity::Info).effect(Effect::Hygiene, None);
+        finding = finding.severity(Severity::Info).effect(Effect::Hygiene, None);
     }
     out.push(finding);
 }
@@ -186,7 +186,7 @@ fn note(cx: &Context<'_>, document: &Document, property: &Property, out: &mut Si
         .key(key)
         .fix_if(comment_above(cx, property, at));
     if refused {
-        finding = finding.with_severity(Severity::Error).effect(Effect::RefusesStart, Some(by));
+        finding = finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(by));
         finding.refused_in = match refusing {
             Some(releases) if !formed => releases,
             _ => VersionSet::NONE,

@@ -50,7 +50,7 @@ fn finding(program: &str, Slip { span, mistake }: &Slip) -> Finding {
             Finding::new(Code::KL003, *span, format!("the key `{key}` appears twice; the last one wins"))
                 .label(if *is_same { "same value again" } else { "this one overrides the other" })
                 .related(*first, "this one is ignored")
-                .with_severity(if *is_same { Severity::Info } else { Severity::Warning })
+                .severity(if *is_same { Severity::Info } else { Severity::Warning })
                 .effect(if *is_same { Effect::Hygiene } else { Effect::Misbehaves }, None)
                 .help(format!("{program} drops the first value. Keep one of the two, or merge them."))
                 .key(key)
@@ -80,7 +80,7 @@ fn misspelt(kind: NameKind, span: Span, name: &str, meant: &str) -> Finding {
             .key(name)
     };
     let warning = |what: &str, result: &str| {
-        finding(Code::KL022, what, result).with_severity(Severity::Warning).effect(Effect::Misbehaves, None)
+        finding(Code::KL022, what, result).severity(Severity::Warning).effect(Effect::Misbehaves, None)
     };
     match kind {
         NameKind::Keyword => finding(Code::KL022, "Ansible has no keyword", "The playbook stops."),

@@ -27,12 +27,12 @@ pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&st
         if let Some(own) = of_container(deployment, &plain, name) {
             // The variable is not Compose's, so a value does not help.
             finding.remedy = None;
-            finding = finding.with_severity(Severity::Warning).related(own, "set only inside the container").help(format!(
+            finding = finding.severity(Severity::Warning).related(own, "set only inside the container").help(format!(
                 "Compose replaces ${name} before the container starts, from the shell or .env. Write $${name}, so that the shell in the \
                  container does it."
             ));
         } else if plain.iter().any(|span| has_default_behind(cx, *span)) {
-            finding = finding.with_severity(Severity::Warning).help(format!(
+            finding = finding.severity(Severity::Warning).help(format!(
                 "The brace closes before the default, which then stays in the text. Write ${{{name}:-value}}."
             ));
         } else if let Some(command) = deploy_command(cx.model, at).filter(|_| deployment.env_files.is_empty())
@@ -44,24 +44,24 @@ pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&st
                  Compose with --env-file."
             ));
         } else if let Some(near) = in_env().find(|other| is_slip(name, other)) {
-            finding = finding.with_severity(Severity::Warning).help(format!(
+            finding = finding.severity(Severity::Warning).help(format!(
                 ".env sets {near}: is one of the two a typo? Use the same name in both places."
             ));
         } else if !deployment.env_entries.is_empty()
             && let Some(key) = needed_by(cx, &plain)
         {
-            finding = finding.with_severity(Severity::Warning).help(format!(
+            finding = finding.severity(Severity::Warning).help(format!(
                 "Kafka does not start if {key} is empty, and .env, which sets other variables, does not set {name}. Add it there."
             ));
         } else if let Some(file) = env_file_with(deployment, name) {
-            finding = finding.with_severity(Severity::Warning).help(format!(
+            finding = finding.severity(Severity::Warning).help(format!(
                 "{} sets {name} only inside the container, not in the compose file. Set it in .env too.",
                 cx.sources.name(file)
             ));
         } else if !deployment.env_files.is_empty()
             && let Some(file) = image_of_other_host(cx, at, &plain, name)
         {
-            finding = finding.with_severity(Severity::Warning).help(format!(
+            finding = finding.severity(Severity::Warning).help(format!(
                 "Without {name}, the name of the image is not valid, so the node does not start. Set it for this \
                  host too, as {} does.",
                 cx.sources.name(file)
@@ -83,7 +83,7 @@ fn for_stack(finding: Finding, command: &StackDeploy, name: &str) -> Finding {
              depend on it are skipped."
         ));
     }
-    finding.with_severity(Severity::Warning).related(command.span, "does not read .env").help(format!(
+    finding.severity(Severity::Warning).related(command.span, "does not read .env").help(format!(
         ".env sets {name}, but only Compose reads that file by itself. Load it before `docker stack deploy`, on the same \
          line, with `set -a; . ./.env; set +a;`."
     ))
@@ -156,7 +156,7 @@ fn hyphens_of(cx: &WholeRun<'_>, deployment: &Deployment, out: &mut Sink) {
                 "Names of variables have no hyphens. Write {} in both places.",
                 name.replace('-', "_")
             ))
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .key(name);
         out.push(finding);
     }
@@ -233,7 +233,7 @@ fn unset_variable(spans: &[Span], name: &str) -> Option<Finding> {
     let finding = Finding::new(Code::KL008, *first, message)
         .label("empty, unless the shell that starts Compose sets it")
         .help(help)
-        .with_severity(Severity::Info)
+        .severity(Severity::Info)
         .key(name);
     let mut finding = with_places(finding, *first, rest);
     finding.remedy = Some(Remedy::Variable);

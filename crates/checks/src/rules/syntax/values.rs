@@ -95,7 +95,7 @@ fn quoted(cx: &OneNode<'_>, setting: &Setting) -> Option<Finding> {
         .key(setting.key());
     let finding = without_quotes(finding, value);
     Some(match FORMED.contains(&setting.key()) {
-        true => finding.with_severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Config)),
+        true => finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Config)),
         false => finding,
     })
 }

@@ -48,7 +48,7 @@ pub(super) fn assign(
         std::cell::LazyCell::new(|| before.map(|before| earlier_ids(before, cx)).unwrap_or_default());
     for (at, mut own) in by_cluster {
         if let Some(cluster) = clusters.get(at)
-            && own.iter().any(|finding| finding.severity() > Severity::Info)
+            && own.iter().any(|finding| finding.is_serious())
         {
             assign_in(cluster, &mut own, cx, &earlier_ids);
         }

@@ -19,7 +19,7 @@ pub(crate) fn mark_typos(found: &mut [Finding], cx: &Context<'_>) {
 
         let only_follows_typo =
             consequence.hidden_by.last() == Some(&typo.code) || !cx.is_hidden(consequence);
-        if only_follows_typo && consequence.severity() > typo.severity() {
+        if only_follows_typo && consequence.current_severity() > typo.current_severity() {
             take_severity(typo, consequence);
             typo.refused_in = consequence.refused_in;
         }
@@ -98,7 +98,7 @@ fn worst_errors(found: &[Finding], pairs: &[[usize; 2]], sources: &Sources) -> H
         let [Some(cause), Some(finding)] = pair.map(|position| found.get(position)) else { continue };
         let joint = (cause.primary.span, cause.cluster);
         let is_worse = worst.get(&joint).is_none_or(|other| rank(finding) > rank(other));
-        if finding.severity() == Severity::Error && !finding.is_consequence() && is_worse {
+        if finding.is_error() && !finding.is_consequence() && is_worse {
             worst.insert(joint, finding.clone());
         }
     }
@@ -110,7 +110,7 @@ fn joined_line(finding: &Finding) -> Option<Span> {
 }
 
 fn take_severity(cause: &mut Finding, consequence: &Finding) {
-    cause.raise(consequence.severity());
+    cause.raise(consequence.current_severity());
     cause.effect = consequence.effect;
     cause.refused_by = consequence.refused_by;
 }

@@ -17,13 +17,15 @@ pub(crate) fn mark(found: &mut [Finding], sources: &Sources) {
 /// Marks the findings of this severity that follow from one that is at least as severe.
 fn mark_severity(found: &mut [Finding], sources: &Sources, severity: Severity) {
     // Only the findings that can hide another one matter.
-    let causes = found.iter().filter(|d| d.severity() == severity).flat_map(|d| d.code.meta().hidden_by);
+    let causes =
+        found.iter().filter(|d| d.current_severity() == severity).flat_map(|d| d.code.meta().hidden_by);
     let causes = HashSet::from_iter(causes.map(|cause| cause.code));
 
     // Each place of a rule, with the slips that its findings there are blamed on.
     let mut known: HashMap<(Code, Place), HashSet<Option<Span>>> = HashMap::default();
-    for finding in
-        found.iter().filter(|d| causes.contains(&d.code) && d.severity() >= severity && !d.hides_nothing)
+    for finding in found
+        .iter()
+        .filter(|d| causes.contains(&d.code) && d.current_severity() >= severity && !d.hides_nothing)
     {
         for near in [Near::Line, Near::Cluster, Near::Key, Near::Node] {
             for place in places(finding, near, sources) {
@@ -50,7 +52,7 @@ fn mark_severity(found: &mut [Finding], sources: &Sources, severity: Severity) {
             finding.causes().iter().all(|slip| known.contains_key(&(code, Place::Slip(*slip))));
         has_same_slips || !is_far && there.any(|slips| slips.contains(&None))
     };
-    for finding in found.iter_mut().filter(|finding| finding.severity() == severity) {
+    for finding in found.iter_mut().filter(|finding| finding.current_severity() == severity) {
         let causes = finding.code.meta().hidden_by.iter().filter(|cause| follows(finding, cause));
         let rules = Vec::from_iter(causes.map(|cause| cause.code));
         finding.hidden_by.splice(..0, rules);
@@ -106,7 +108,7 @@ pub(crate) fn fall_back(mut fallbacks: Sink, found: &mut Sink, sources: &Sources
     if fallbacks.is_empty() {
         return;
     }
-    let faults = found.iter().filter(|d| d.severity() > Severity::Info);
+    let faults = found.iter().filter(|d| d.is_serious());
     let lines: HashSet<_> = faults.map(|d| sources.line(d.primary.span)).collect();
     fallbacks.retain(|d| !d.labels().any(|(label, _)| lines.contains(&sources.line(label.span))));
     found.append(&mut fallbacks);

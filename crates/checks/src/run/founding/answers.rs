@@ -49,7 +49,7 @@ struct Fault {
 impl Faults {
     pub(crate) fn among<'f>(cx: &Context<'_>, found: impl Iterator<Item = &'f Finding>) -> Faults {
         let mut faults: HashMap<_, Vec<_>> = HashMap::default();
-        for finding in found.filter(|finding| finding.severity() > Severity::Info) {
+        for finding in found.filter(|finding| finding.is_serious()) {
             let place = finding.causes().first().copied().unwrap_or(finding.primary.span);
             for check in finding.broken_checks() {
                 for cluster in clusters_of(cx, finding) {

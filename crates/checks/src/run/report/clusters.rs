@@ -45,7 +45,7 @@ pub(crate) fn clusters(
                 continue;
             }
             let all = if d.refused_in.is_empty() { VersionSet::all() } else { d.refused_in };
-            if d.severity() == Severity::Error || !d.refused_in.is_empty() {
+            if d.is_error() || !d.refused_in.is_empty() {
                 entry.starts = Some(entry.starts.map_or(all, |s| s.or(all)));
                 if d.refused_by == Some(RefusedBy::Config) {
                     entry.config = Some(entry.config.map_or(all, |s| s.or(all)));

@@ -73,7 +73,7 @@ impl Fault {
         }
         let mut copies = self.copies;
         copies.insert(0, self.first);
-        copies.order_by_key(|finding| Reverse(finding.severity()));
+        copies.order_by_key(|finding| Reverse(finding.current_severity()));
         let mut first = copies.remove(0);
 
         for copy in &copies {

@@ -65,7 +65,7 @@ pub(super) fn by_cluster<'f>(
 ) -> HashMap<ClusterRef, Vec<&'f Finding>> {
     let mut all: HashMap<_, Vec<_>> = HashMap::default();
     let mut in_projects: HashMap<FileId, &Finding> = HashMap::default();
-    for finding in found.filter(|finding| finding.severity() > Severity::Info || finding.is_guessed) {
+    for finding in found.filter(|finding| finding.is_serious() || finding.is_guessed) {
         if stops_project(finding) {
             in_projects.entry(finding.primary.span.file).or_insert(finding);
             continue;
@@ -89,7 +89,7 @@ pub(super) fn by_cluster<'f>(
 fn stops_project(finding: &Finding) -> bool {
     finding.code.meta().harm == Harm::StopsProject
         && finding.refused_by == Some(RefusedBy::Compose)
-        && finding.severity() == Severity::Error
+        && finding.is_error()
         && finding.nodes.is_empty()
 }
 
@@ -113,7 +113,7 @@ impl<'m> Fault<'m> {
             })
         };
 
-        let mut is_certain = finding.severity() == Severity::Error;
+        let mut is_certain = finding.is_error();
         let impact = match finding.damage() {
             Damage::Like(harm) => impact(harm, finding, nodes, roster)?,
             Damage::Stops(stopped) => stopping(roster.own(&stopped))?,
@@ -121,9 +121,8 @@ impl<'m> Fault<'m> {
             Damage::Misnames { caller, server } => rift(caller, server, listener_name)?,
             Damage::Unusable(what) => Impact::Unusable(what),
             Damage::UnusableIfOnAll(what) => {
-                is_certain = finding.severity() > Severity::Info
-                    && !finding.is_guessed
-                    && brokers(&nodes) == brokers(&roster.nodes);
+                is_certain =
+                    finding.is_serious() && !finding.is_guessed && brokers(&nodes) == brokers(&roster.nodes);
                 Impact::Unusable(what)
             }
         };

@@ -46,8 +46,7 @@ pub(crate) fn add<'f>(
     found: impl Iterator<Item = &'f Finding>,
 ) -> Hindrances {
     // A hidden error still stops its node. How many brokers there are is not certain beside its cause.
-    let counts =
-        |one: &&Finding| !one.is_consequence() || one.severity() == Severity::Error && !one.counts_brokers;
+    let counts = |one: &&Finding| !one.is_consequence() || one.is_error() && !one.counts_brokers;
     let mut findings = fault::by_cluster(cx, found.filter(counts));
     let mut hindrances = Hindrances::default();
     for ((reported, (at, cluster)), wiring) in reported.iter_mut().zip(clusters.entries()).zip(wirings) {
@@ -63,7 +62,7 @@ pub(crate) fn add<'f>(
             (
                 !fault.is_certain,
                 fault.finding.is_consequence(),
-                Reverse(fault.finding.severity()),
+                Reverse(fault.finding.current_severity()),
                 fault.finding.code,
             )
         });
@@ -129,7 +128,7 @@ fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Fo
 
 fn worst_size_fault(findings: &[&Finding]) -> Option<String> {
     let of_sizes = findings.iter().filter(|finding| finding.code == Code::KL401 && !finding.is_consequence());
-    of_sizes.min_by_key(|finding| Reverse(finding.severity()))?.size_fault.clone()
+    of_sizes.min_by_key(|finding| Reverse(finding.current_severity()))?.size_fault.clone()
 }
 
 fn newer_releases(roster: &Roster<'_>) -> Vec<NewerRelease> {
@@ -307,7 +306,7 @@ fn obstacles(roster: &Roster<'_>, faults: &[Fault<'_>], shown: &HashSet<Code>) -
 
     let mut rules: BTreeMap<_, BTreeSet<&str>> = BTreeMap::new();
     for fault @ Fault { finding, .. } in faults.iter().filter(is_needed) {
-        let names = rules.entry((Reverse(finding.severity()), fault.rule())).or_default();
+        let names = rules.entry((Reverse(finding.current_severity()), fault.rule())).or_default();
         // The fault is with a node that is not there, or with no single one.
         if matches!(finding.damage(), Damage::Like(Harm::LacksNode | Harm::Rejected)) {
             continue;

@@ -94,7 +94,7 @@ fn keep_faults(found: &mut Sink, view: View, cx: &Context<'_>, clusters: &Cluste
     found.retain(|finding| !finding.is_consequence());
     found.retain(|finding| {
         let least = if finding.is_founding() { Severity::Warning } else { Severity::Error };
-        if finding.severity() < least || finding.code == Code::KL903 || finding.policy.is_some() {
+        if finding.current_severity() < least || finding.code == Code::KL903 || finding.policy.is_some() {
             return false;
         }
         match view {
@@ -128,13 +128,15 @@ fn drop_repeats(new: &mut Sink, new_sources: &Sources, found: &mut Sink, sources
     let mut known = HashMap::default();
     for finding in found.iter().filter(|finding| !finding.is_consequence()) {
         for (label, _) in finding.labels() {
-            let worst = known.entry((finding.code, line(label.span, sources))).or_insert(finding.severity());
-            *worst = finding.severity().max(*worst);
+            let worst =
+                known.entry((finding.code, line(label.span, sources))).or_insert(finding.current_severity());
+            *worst = finding.current_severity().max(*worst);
         }
     }
 
     new.retain(|finding| {
-        known.get(&(finding.code, line(finding.primary.span, new_sources))) < Some(&finding.severity())
+        known.get(&(finding.code, line(finding.primary.span, new_sources)))
+            < Some(&finding.current_severity())
     });
     let raised: HashSet<_> =
         new.iter().map(|finding| (finding.code, line(finding.primary.span, new_sources))).collect();

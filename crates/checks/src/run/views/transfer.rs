@@ -75,7 +75,7 @@ impl<'m> Transfer<'m> {
         finding.primary = printed.primary;
         finding.related = printed.related;
         finding.keys = printed.keys;
-        finding.with_severity(printed.severity)
+        finding.severity(printed.severity)
     }
 
     fn blame(&mut self, blamed: &Blamed) -> Blame {

@@ -17,7 +17,7 @@ pub(crate) fn weigh(cx: &OneChange<'_>, found: &mut Sink) {
         let places: Option<Vec<Span>> = finding.nodes.iter().map(shown).collect();
         let Some([place, ..]) = places.as_deref() else { continue };
 
-        let ceiling = if finding.severity() == Severity::Error { Severity::Warning } else { Severity::Info };
+        let ceiling = if finding.is_error() { Severity::Warning } else { Severity::Info };
         // The reason leads the help text, so it is added below.
         finding.lower(ceiling, "");
         finding.push_related(*place, "the cluster already runs with the new value");

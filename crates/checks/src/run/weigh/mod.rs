@@ -36,7 +36,7 @@ pub(super) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clust
 
 /// Adds to the help of each warning why it is not an error, if its rule has said that.
 pub(super) fn explain_warnings(found: &mut [Finding]) {
-    for finding in found.iter_mut().filter(|finding| finding.severity() == Severity::Warning) {
+    for finding in found.iter_mut().filter(|finding| finding.current_severity() == Severity::Warning) {
         if let Some(reason) = finding.why_only_warning {
             finding.advice.push(format!("This is only a warning, because {reason}.").into());
         }
@@ -55,8 +55,8 @@ pub(super) fn assumes_no_more(finding: &Finding, cx: &Context<'_>, clusters: &Cl
 
 /// The user's own rules are about what is written, KL903 is about the gaps themselves, and tidiness needs no proof.
 fn is_weighed(finding: &Finding) -> bool {
-    let is_tidiness = finding.effect == Effect::Hygiene && finding.severity() == Severity::Info;
-    let names_its_guess = finding.is_guessed && finding.severity() == Severity::Info;
+    let is_tidiness = finding.effect == Effect::Hygiene && !finding.is_serious();
+    let names_its_guess = finding.is_guessed && !finding.is_serious();
     finding.policy.is_none() && finding.code != Code::KL903 && !is_tidiness && !names_its_guess
 }
 
@@ -66,13 +66,13 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
     // If the assumption is wrong, the fix breaks what works. In a pasted text, even the files are a guess.
     if ceiling == Severity::Info || cx.is_picked(finding.primary.span.file) {
         finding.fixes.clear();
-        finding.is_guessed = finding.severity() > Severity::Info;
+        finding.is_guessed = finding.is_serious();
     }
     // With other files, the node may run, and then the fix changes it.
     if matches!(doubt.about, About::Placed | About::Replaced) {
         finding.fixes.iter_mut().for_each(|fix| fix.safety = Safety::Unsafe);
     }
-    if finding.severity() >= ceiling {
+    if finding.current_severity() >= ceiling {
         finding.lower(ceiling, text.clone());
     }
 }

@@ -15,7 +15,7 @@ pub(crate) fn lower(found: &mut [Finding], cx: &Context<'_>) {
     let left_out = parked.iter().filter(|node| in_use.contains(&cx.cluster_of(node)));
     let left_out: HashSet<NodeRef> = left_out.map(|node| node.at).collect();
 
-    for finding in found.iter_mut().filter(|finding| finding.severity() > Severity::Info) {
+    for finding in found.iter_mut().filter(|finding| finding.is_serious()) {
         let is_theirs = !finding.nodes.is_empty() && finding.nodes.iter().all(|at| left_out.contains(at));
         if is_theirs && finding.refused_by == Some(RefusedBy::Config) {
             let is_serious =

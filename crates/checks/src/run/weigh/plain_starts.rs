@@ -15,7 +15,7 @@ pub(crate) fn lower_changes_of_plain_starts(found: &mut Vec<Finding>, cx: &Conte
     found.retain(|finding| finding.code != Code::KL975 || !is_of_plain_start(cx, finding));
     let of_known_starts = faults_of_known_starts(found, cx);
     for finding in found.iter_mut().filter(|finding| is_of_plain_start(cx, finding)) {
-        if finding.severity() > Severity::Info && !of_known_starts.contains(&fault(finding)) {
+        if finding.is_serious() && !of_known_starts.contains(&fault(finding)) {
             finding.lower(Severity::Warning, UNUSED_VALUE);
         }
     }
@@ -27,8 +27,7 @@ pub(crate) fn keep_own_faults(found: &mut Vec<Finding>, cx: &Context<'_>) -> Vec
         return Vec::new();
     }
     let of_known_starts = faults_of_known_starts(found, cx);
-    let is_own =
-        |finding: &Finding| finding.severity() > Severity::Info && !of_known_starts.contains(&fault(finding));
+    let is_own = |finding: &Finding| finding.is_serious() && !of_known_starts.contains(&fault(finding));
     found.retain(|finding| !is_of_plain_start(cx, finding) || is_own(finding));
     found.iter().filter(|finding| is_of_plain_start(cx, finding)).map(|finding| finding.code).collect()
 }
@@ -51,7 +50,7 @@ fn was_there_before(cx: &Context<'_>, finding: &Finding) -> bool {
 }
 
 fn faults_of_known_starts(found: &[Finding], cx: &Context<'_>) -> HashSet<(Code, Span)> {
-    let serious = found.iter().filter(|finding| finding.severity() > Severity::Info);
+    let serious = found.iter().filter(|finding| finding.is_serious());
     serious.filter(|finding| !is_of_plain_start(cx, finding)).map(fault).collect()
 }
 

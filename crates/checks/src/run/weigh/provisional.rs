@@ -15,7 +15,7 @@ pub(super) fn may_be_left_to_fill_in(finding: &Finding) -> bool {
 /// Drops the findings about an edited example, and makes warnings of the other errors, since the change may never reach the node.
 pub(crate) fn lower_provisional_changes(found: &mut Vec<Finding>, model: &Model, sources: &Sources) {
     found.retain(|finding| !is_edit_of_example(finding, model, sources));
-    for finding in found.iter_mut().filter(|finding| finding.severity() > Severity::Info) {
+    for finding in found.iter_mut().filter(|finding| finding.is_serious()) {
         if let Some(text) = assumption(finding, model) {
             finding.lower(Severity::Warning, text.to_owned());
         }

@@ -276,7 +276,9 @@ impl<'r, 'f> Resolver<'r, 'f> {
         let mut used = command.variables.clone();
         used.retain(|(name, _)| self.is_used(name.as_str(), start));
         for assignment in &command.assignments {
-            if self.is_used(&assignment.name, start) && !is_read_by_compose(&assignment.file, start) {
+            // make passes on the quotes that Compose would remove, and its value wins.
+            let is_new = !is_read_by_compose(&assignment.file, start) || assignment.value.starts_with(['"', '\'']);
+            if is_new && self.is_used(&assignment.name, start) {
                 used.extend(self.open(assignment));
             }
         }

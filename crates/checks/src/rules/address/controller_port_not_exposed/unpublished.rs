@@ -84,17 +84,17 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
     let is_name = !address::is_ip(host.as_str()) && !address::is_docker_host(host.as_str());
     if is_name && host.known().is_some() && (is_one_project || cx.model.on_shared_network(node)) {
         finding = finding
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .advise(format!("This assumes that {host} is a machine, because no container has that name."));
     }
     if let Some(name) = client_port_variable(cx.model, node) {
-        finding = finding.with_severity(Severity::Warning).advise(format!(
+        finding = finding.severity(Severity::Warning).advise(format!(
             "This assumes that {name} is not {container_port}, because clients use that port."
         ));
     }
     if may_have_base {
         finding = finding
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .advise("This assumes that no other compose file adds the port.");
     }
     let reach = if mapping.is_some_and(is_local) { " for other hosts" } else { "" };
@@ -166,7 +166,7 @@ impl Controller<'_> {
         );
 
         let finding = Finding::at(Code::KL240, entry.text.slice(), message)
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .label("only open at this address")
             .related_if(voter_entry(link, node), "its peers connect here")
             .help("Unless something forwards the port, no node can reach this controller.")

@@ -61,9 +61,12 @@ impl<'m> Judge<'_, 'm> {
             let is_sudden = !is_for_brokers && leaves_no_way(pair, name, &lost.loss);
             let severity =
                 if !is_local && (client.is_some() || is_sudden) { Severity::Warning } else { Severity::Info };
-            findings.push(words::finding(name, &lost, client).with_severity(severity));
+            findings.push(words::finding(name, &lost, client).severity(severity));
         }
-        Some(Found { was: (), finding: findings.into_iter().max_by_key(|finding| finding.severity())? })
+        Some(Found {
+            was: (),
+            finding: findings.into_iter().max_by_key(|finding| finding.current_severity())?,
+        })
     }
 
     /// A program of the earlier files that connects in the lost way. A command only runs for a moment.

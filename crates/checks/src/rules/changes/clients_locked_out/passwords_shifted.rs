@@ -49,7 +49,7 @@ fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
              the end, or give the Secret or variable with the passwords the same order.",
         )
     };
-    Some(finding.label("paired with the passwords").with_severity(Severity::Warning).key(key))
+    Some(finding.label("paired with the passwords").severity(Severity::Warning).key(key))
 }
 
 /// Do clients log in with a list of passwords that is not in the files?

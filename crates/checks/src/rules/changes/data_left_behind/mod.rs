@@ -129,7 +129,7 @@ fn scaled_to_zero(cx: &WholeChange<'_>, Pair { old, new }: Pair<'_>) -> Option<F
 
     Some(match old_disks::deleted_with_replicas(cx.model, new) {
         Some(deleted) => finding
-            .with_severity(Severity::Error)
+            .severity(Severity::Error)
             .help(deleted)
             .advise("To only stop the pods, first set whenScaled to Retain, and apply that alone."),
         None => finding

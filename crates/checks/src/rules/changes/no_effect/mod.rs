@@ -95,21 +95,17 @@ fn topic_default(cx: &OneChange<'_>, pair: Pair<'_>, default: &TopicDefault) -> 
     let message = format!("{key} changes from {was} to {is}, but {topics} keeps the old value");
     let finding = change
         .finding(Code::KL965, message, was)
-        .with_severity(severity)
+        .severity(severity)
         .help("Kafka only reads it when it creates a topic.")
         .advise(advice(&tools_after(cx, pair.new), is));
 
     let real = cx.state().and_then(|state| state.topics.get(topics)?.weakest());
-    Some(
-        change.found(match real {
-            Some(real) if key.ends_with(".factor") && usize::try_from(is) == Ok(real.replicas.len()) => {
-                finding
-                    .with_severity(Severity::Info)
-                    .related(real.replicas_span, "it already has that many replicas")
-            }
-            _ => finding,
-        }),
-    )
+    Some(change.found(match real {
+        Some(real) if key.ends_with(".factor") && usize::try_from(is) == Ok(real.replicas.len()) => {
+            finding.severity(Severity::Info).related(real.replicas_span, "it already has that many replicas")
+        }
+        _ => finding,
+    }))
 }
 
 fn add_replicas(tools: &Tools, replicas: i64) -> Advice {

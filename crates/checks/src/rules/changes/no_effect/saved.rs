@@ -33,11 +33,7 @@ pub(super) fn weigh(finding: Finding, cx: &OneChange<'_>, pair: Pair<'_>, key: &
     if !state.shows_dynamic(pair.old.id(), key) {
         return Some(finding);
     }
-    Some(
-        finding
-            .with_severity(Severity::Info)
-            .advise("If the saved state is current, no other value is stored."),
-    )
+    Some(finding.severity(Severity::Info).advise("If the saved state is current, no other value is stored."))
 }
 
 fn is_left_to_operator(Pair { old, new }: Pair<'_>, key: &str) -> bool {

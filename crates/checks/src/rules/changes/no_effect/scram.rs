@@ -204,9 +204,7 @@ fn of_bitnami(
     // With PLAIN, which the scripts enable by default, the new login works after the restart.
     let severity = if mechanisms.contains("PLAIN") { Severity::Info } else { Severity::Warning };
     let message = format!("{key} {what}, but storage that is formatted keeps its SCRAM users");
-    Some(
-        advised(cx, pair, Finding::new(Code::KL965, place, message), &users).with_severity(severity).key(key),
-    )
+    Some(advised(cx, pair, Finding::new(Code::KL965, place, message), &users).severity(severity).key(key))
 }
 
 fn created_by_bitnami(model: &Model, node: &Node, logins: &Logins) -> Vec<Credential> {

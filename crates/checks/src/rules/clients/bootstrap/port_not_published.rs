@@ -71,7 +71,7 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
         .node(node)
         .key(connection.key);
     // An application may be meant for a Kafka that is installed on the host.
-    Some(if is_script(cx, connection) { finding } else { finding.with_severity(Severity::Info) })
+    Some(if is_script(cx, connection) { finding } else { finding.severity(Severity::Info) })
 }
 
 fn is_for_host(cx: &OneCluster<'_>, node: &Node, advertised: &AdvertisedListener<'_>) -> bool {

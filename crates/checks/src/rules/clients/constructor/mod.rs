@@ -259,7 +259,7 @@ fn diagnostic(
         }
     }
     finding.quiet = quiet;
-    finding.help(check.help).with_severity(severity)
+    finding.help(check.help).severity(severity)
 }
 
 /// Releases in which the form of a value cannot be judged.

@@ -28,7 +28,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         if let Some(finding) = found.filter(|f| seen.insert(f.primary.span)) {
             // A tool may be there to test that it is refused.
             let finding =
-                if connection.tool.is_some() { finding.with_severity(Severity::Warning) } else { finding };
+                if connection.tool.is_some() { finding.severity(Severity::Warning) } else { finding };
             out.push(answer.iter().fold(finding, |finding, answer| finding.node(answer.node)));
         }
     }
@@ -106,7 +106,7 @@ fn half_a_store(client: &Java<'_>) -> Option<Finding> {
     let message = format!("{} has {}, but not {lacking}", client.name, set.name);
     let finding = Finding::at(Code::KL809, set.name.slice(), message)
         .label("not enough alone")
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .help(format!("Kafka's client refuses to start with only one of them. Set {lacking}."))
         .key(set.name.as_str());
     Some(finding)
@@ -124,7 +124,7 @@ fn no_certificate(client: &Java<'_>, protocol: &Setting, node: &Node, listener: 
         node.title()
     );
     let finding = Finding::at(Code::KL809, protocol.place(), message)
-        .with_severity(Severity::Error)
+        .severity(Severity::Error)
         .label(format!("{} is not set for this client", client.written("ssl.keystore.location")))
         .related_value(required.place(), "requires a certificate")
         .help(
@@ -149,7 +149,7 @@ fn unread_trust_store(client: &Java<'_>) -> Option<Finding> {
         client.written("ssl.truststore.password")
     );
     // Its certificates may not be encrypted.
-    let finding = Finding::at(Code::KL809, location.place(), message).with_severity(Severity::Warning);
+    let finding = Finding::at(Code::KL809, location.place(), message).severity(Severity::Warning);
     let finding = finding.label("a PKCS12 store").help(
         "Java opens a PKCS12 store without its password, but finds no certificates in it, so every TLS handshake fails: \
          the trustAnchors parameter must be non-empty. Set ssl.truststore.password.",

@@ -13,7 +13,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let message = format!("{} opens {} with another password than {}", mention(name), path::file_name(&file), mention(other));
             let finding = Finding::at(Code::KL809, password.name.slice(), message).label("one password").related_text(&first.name, "another one for the same file");
             let help = "A store has only one, so one of them fails with \"Password verification failed\". Use the same in both places.";
-            (first.value.as_str().trim() != password.value.as_str().trim()).then(|| finding.with_severity(Severity::Warning).help(help).key(password.name.as_str()))
+            (first.value.as_str().trim() != password.value.as_str().trim()).then(|| finding.severity(Severity::Warning).help(help).key(password.name.as_str()))
         }));
     }
 }

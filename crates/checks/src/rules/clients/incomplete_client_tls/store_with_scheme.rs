@@ -36,5 +36,5 @@ fn with_scheme(setting: &Setting) -> Option<Finding> {
     .label("taken as a part of the file's name")
     .help("The client stops with \"Failed to load SSL keystore\" once it uses TLS. Write the plain path of a \
         file outside the jar.");
-    Some(finding.with_severity(Severity::Warning).key(setting.key()))
+    Some(finding.severity(Severity::Warning).key(setting.key()))
 }

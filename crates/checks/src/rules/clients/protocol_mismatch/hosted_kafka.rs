@@ -27,7 +27,7 @@ fn finding(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> 
         "SASL_SSL" => other_mechanism(connection, service, &own),
         _ => None,
     };
-    Some(finding?.key(connection.key).with_severity(Severity::Warning))
+    Some(finding?.key(connection.key).severity(Severity::Warning))
 }
 
 /// Can a default be trusted? Outside of containers, a secret with the login often comes from elsewhere.

@@ -29,7 +29,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 credentials.user.known()?;
                 login(connection, &credentials, node, listener)
             })?;
-            Some(finding.with_severity(Severity::Warning))
+            Some(finding.severity(Severity::Warning))
         });
         let Some(finding) = found else { continue };
 
@@ -51,7 +51,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         }
 
         let finding = finding.related_value(answer.listener.entry, "the listener that answers");
-        out.push(if own.is_guessed { finding.with_severity(Severity::Warning) } else { finding });
+        out.push(if own.is_guessed { finding.severity(Severity::Warning) } else { finding });
     }
     out.extend(without_address::check(cx, |connection| wrong_user(cx, connection)));
 }
@@ -230,5 +230,5 @@ fn at(code: Code, connection: &Connection<'_>, own: &Used<By<'_>>, message: Stri
     // A file may be used in another place than its address suggests.
     let is_certain = matches!(connection.place, Place::Container(_))
         || !address::is_loopback(address::host_of(connection.asked.as_str()));
-    finding.with_severity(if is_certain { Severity::Error } else { Severity::Warning })
+    finding.severity(if is_certain { Severity::Error } else { Severity::Warning })
 }

@@ -39,5 +39,5 @@ fn refused(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> 
         .label("the login of the client")
         .related(command, "creates the user");
     let help = format!("The broker refuses the login, unless somebody has changed the user since. {advice}");
-    Some(finding.with_severity(Severity::Warning).help(help).key(connection.key))
+    Some(finding.severity(Severity::Warning).help(help).key(connection.key))
 }

@@ -22,9 +22,8 @@ pub(super) fn check(
     {
         let Some(possible) = possible_connections(cx, client) else { continue };
         let refusals: Option<Vec<Finding>> = possible.iter().map(&refused).collect();
-        found.extend(
-            refusals.into_iter().flatten().next().map(|finding| finding.with_severity(Severity::Warning)),
-        );
+        found
+            .extend(refusals.into_iter().flatten().next().map(|finding| finding.severity(Severity::Warning)));
     }
     found
 }

@@ -71,7 +71,7 @@ fn with_tls(cx: &OneDeployment<'_>, at: ProcessRef, process: &Process) -> Option
         .key(NAME);
     Some(match waiting(cx, at).into_iter().next() {
         Some((_, condition)) => finding.related_text(condition, "never met"),
-        None => finding.with_severity(Severity::Info),
+        None => finding.severity(Severity::Info),
     })
 }
 

@@ -58,7 +58,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let (secrets, others): (Vec<_>, Vec<_>) =
         needed.partition(|file| names_secrets && file.path.as_str().starts_with("/etc/kafka/secrets/"));
     let lacking_secrets = lacking(cx, &node.to_string(), process, secrets.into_iter());
-    out.extend(lacking_secrets.into_iter().map(|finding| finding.with_severity(Severity::Error)));
+    out.extend(lacking_secrets.into_iter().map(|finding| finding.severity(Severity::Error)));
     out.extend(lacking(cx, &node.to_string(), process, others.into_iter()));
 }
 

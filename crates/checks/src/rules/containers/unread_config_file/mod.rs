@@ -61,7 +61,7 @@ fn read_only(node: &Node, mount: &Mount) -> Finding {
     let message = format!("{node} does not start, because {} is mounted read-only", mount.target);
     Finding::at(Code::KL620, mount.target.slice(), message)
         .label("the image writes this file")
-        .with_severity(Severity::Error)
+        .severity(Severity::Error)
         .effect(Effect::RefusesStart, Some(RefusedBy::Image))
         .key("server.properties")
 }

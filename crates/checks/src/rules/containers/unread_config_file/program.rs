@@ -68,7 +68,7 @@ fn hidden(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
     let mount = process.mounts.iter().find(is_over)?;
     let message = format!("a host folder hides the program of {} at /app", neighbour.title());
     let finding = Finding::at(Code::KL307, mount.target.slice(), message)
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .label("the image has its program here")
             .help("The container does not start, because the program is not there. Mount only the configuration file.")
             .key("volumes");

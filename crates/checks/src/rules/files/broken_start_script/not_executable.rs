@@ -97,5 +97,5 @@ fn copied(cx: &WholeRun<'_>, who: &str, at: ProcessRef, built: &Built) -> Option
         .help(format!("A copied file keeps its mode, unless the image is built on Windows. Run `chmod +x {}` and commit the change.", path_argument(name)));
     // If no script is executable, the files may come from Windows or from an archive.
     let has_modes = cx.model.scripts.iter().any(|script| script.is_executable);
-    Some(finding.with_severity(if has_modes { Severity::Warning } else { Severity::Info }))
+    Some(finding.severity(if has_modes { Severity::Warning } else { Severity::Info }))
 }

@@ -21,7 +21,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
         let node = excerpts.first().and_then(|first| cx.model.node(first.part_of?));
         for finding in found {
-            out.push(cx.about(node, finding.with_severity(Severity::Warning).advise(LIMITS)));
+            out.push(cx.about(node, finding.severity(Severity::Warning).advise(LIMITS)));
         }
     }
 }

@@ -84,8 +84,8 @@ fn put<'m>(
     for node in &finding.nodes {
         one.add_node(*node);
     }
-    if finding.severity() > one.severity() {
-        one.raise(finding.severity());
+    if finding.current_severity() > one.current_severity() {
+        one.raise(finding.current_severity());
         one = one.effect(finding.effect, finding.refused_by);
     }
     *known = one;
@@ -110,13 +110,13 @@ fn reference(cx: &WholeRun<'_>, deployment: &Deployment, span: Span, path: &str,
         env_file && asks.clone().next().is_some() && asks.clone().all(|s| !s.workload().profiles.is_empty());
     if switched {
         finding = finding
-            .with_severity(Severity::Info)
+            .severity(Severity::Info)
             .help("If the service's profile is active, Compose rejects the whole project.")
             .advise(advice);
     } else if is_local(&absent)
         || env_file && (!absent.repository || path::file_name(path).starts_with(".env"))
     {
-        finding = finding.with_severity(Severity::Info);
+        finding = finding.severity(Severity::Info);
     }
     finding
 }
@@ -216,7 +216,7 @@ fn mounts<'m>(
             .label("file not found")
             .help(fails)
             .advise(then)
-            .with_severity(severity)
+            .severity(severity)
             .effect(effect.0, effect.1);
         found.push((source.as_str(), finding));
     }

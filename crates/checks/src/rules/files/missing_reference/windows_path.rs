@@ -59,5 +59,5 @@ fn finding(path: WindowsPath<'_>, program: &str) -> Finding {
         .label("written with backslashes")
         .help(format!("{WHY}, so {program} does not find it."))
         .advise(format!("Write it with /, as `{right}`."))
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
 }

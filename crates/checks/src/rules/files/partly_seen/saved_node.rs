@@ -10,7 +10,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             Finding::new(Code::KL903, *written, format!("{key} of {node} differs from its saved file"))
                 .label("not what the node had")
                 .related(*saved, "saved from the running node")
-                .with_severity(Severity::Warning)
+                .severity(Severity::Warning)
                 .help("If you have changed the setting, change it in the saved file, too.")
                 .advise("If something else changes it before Kafka starts, ignore this finding.")
                 .key(*key);

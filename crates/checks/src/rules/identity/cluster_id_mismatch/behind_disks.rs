@@ -18,7 +18,7 @@ pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
 
     let finding = values::check(cx, &given::all(cx, unless_on_disk))?;
     let caveat = "The id in meta.properties hides this until a node starts with an empty disk.";
-    Some(finding.with_severity(Severity::Warning).advise(caveat))
+    Some(finding.severity(Severity::Warning).advise(caveat))
 }
 
 /// The id in the files if the disk has another one. Otherwise that of the disk, which shows who is right.

@@ -20,7 +20,7 @@ pub(super) fn beside_other(cx: &Context<'_>, ids: &[Given<'_>]) -> Option<Findin
     let message = format!("{node} is formatted with a random cluster id, but {other} {theirs}");
     let finding = Finding::new(Code::KL133, drawn.id.span, message)
         // Somebody may have copied the other id from the formatted node.
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label("a new id")
         .related(given.secret.unwrap_or(given.id.span), format!("the id of {other}"))
         .key("cluster.id")

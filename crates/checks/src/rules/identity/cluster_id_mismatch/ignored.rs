@@ -51,7 +51,7 @@ fn against_id_in_effect(cx: &OneCluster<'_>, all: &[Written<'_>], ids: &[Given<'
 
     let message = format!("{} and {other} have different cluster ids, {} and {id}", odd.node, odd.value);
     let finding = Finding::at(Code::KL130, odd.value, message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label(format!("the id of {}", odd.node))
         .related(given.id.span, format!("the id of {other}, from {}", source(given.id)))
         .key("cluster.id")
@@ -78,7 +78,7 @@ fn among_themselves(cx: &OneCluster<'_>, all: &[Written<'_>]) -> Option<Finding>
     let has = if wrong.len() == 1 { "has" } else { "have" };
     let message = format!("{} {has} a different {} from {}", nodes(&wrong), odd.name, nodes(&right));
     let mut finding = Finding::at(Code::KL130, odd.value, message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label(format!("the id of {}", odd.node))
         .node(odd.node)
         .key("cluster.id")

@@ -48,7 +48,7 @@ fn finding(cx: &Context<'_>, node: &Node, place: Span, id: &str, real: &str) -> 
         place,
         format!("the files have the cluster id {id}, but the running cluster has {real}"),
     )
-    .with_severity(Severity::Warning)
+    .severity(Severity::Warning)
     .label("another id")
     .key("cluster.id")
     .help("A node that is formatted with it cannot join (INCONSISTENT_CLUSTER_ID).")

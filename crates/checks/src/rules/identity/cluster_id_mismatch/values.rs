@@ -40,7 +40,7 @@ pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
     let proven = by_id.values().filter(|group| !group.iter().all(Occurrence::is_assumed));
     if proven.count() < 2 {
         finding = finding
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .advise("This assumes that the unknown image sets no id of its own.");
     }
 

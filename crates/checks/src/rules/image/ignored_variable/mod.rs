@@ -30,7 +30,7 @@ fn cut_twice(setting: &Setting) -> Option<Finding> {
     let meant = format!("kafka.{}", setting.key());
     (!catalog::defs(Scope::Server, &meant).is_empty()).then(|| {
         Finding::at(Code::KL602, setting.name.slice(), format!("{name} has no effect: this release of the image turns it into {}", setting.key()))
-            .with_severity(cost::severity(cost::matters(&meant)))
+            .severity(cost::severity(cost::matters(&meant)))
             .label("loses both prefixes")
             .help(format!("Set {meant} in a file that you mount at /mnt/shared/config/server.properties, or use a newer image."))
             .key(meant)
@@ -80,7 +80,7 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
 
     let all = unused().filter_map(|v| Some((v, style.property(v.name.as_str(), node.versions)?)));
     let finding = Finding::at(Code::KL602, first.name.slice(), message)
-            .with_severity(severity(node, &all.collect::<Vec<_>>()))
+            .severity(severity(node, &all.collect::<Vec<_>>()))
             .label("ignored")
             .related_text(start, "reads only its file")
             .help(if image.is_file_only() {
@@ -106,7 +106,7 @@ fn heap_of_native(cx: &Context<'_>, node: &Node) -> Option<Finding> {
     let finding = Finding::at(Code::KL602, name.slice(), message)
         .label("ignored")
         .related_text(value, "an option for Java")
-        .with_severity(Severity::Info)
+        .severity(Severity::Info)
         .help(format!(
             "The program takes its memory as it needs it. Limit the memory of the container instead, with \
              {}.",
@@ -162,7 +162,7 @@ fn beside_file(cx: &Context<'_>, node: &Node, entry: &Entry) -> Option<Finding> 
 
     let mut finding = Finding::at(Code::KL602, first.name.slice(), message)
         .label("ignored")
-        .with_severity(severity(node, &lost))
+        .severity(severity(node, &lost))
         .related(file, "the node gets its server.properties from here")
         .help(instead_of_variables(cx, node).unwrap_or(help))
         .key(key.as_str());
@@ -227,7 +227,7 @@ fn wrong_id(cx: &OneNode<'_>, entry: &Entry) -> Option<Finding> {
     let severity = if is_harmless { Severity::Info } else { Severity::Warning };
     let message = format!("{name} has no effect: {image} reads the cluster id from {right}");
     let finding = Finding::at(Code::KL602, name.slice(), message)
-        .with_severity(severity)
+        .severity(severity)
         .label("not read as the cluster id")
         .help(format!(
             "Without {right}, {image} uses a built-in id that other clusters share. Rename the variable to {right}. If the \

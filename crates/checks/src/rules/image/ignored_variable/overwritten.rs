@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         );
         let finding = Finding::at(Code::KL602, variable.name.slice(), message)
                 .label("overwritten by the image")
-                .with_severity(if matters { Severity::Warning } else { Severity::Info })
+                .severity(if matters { Severity::Warning } else { Severity::Info })
                 .help(format!(
                     "Set {own} to {wanted} instead. The image keeps the data of each id in its own folder, so the node then starts \
                      empty: if it has data, first move its partitions to other brokers."

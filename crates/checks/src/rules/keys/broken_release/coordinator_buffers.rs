@@ -40,5 +40,5 @@ fn judge(node: &Node, brokers: u64, are_all: bool) -> Option<Finding> {
         "With many consumer groups, the broker stops with OutOfMemoryError. Upgrade to 4.0.1 or later, or set max.message.bytes on the \
          topics with large messages instead.",
     );
-    Some(finding.with_severity(if is_sure { Severity::Warning } else { Severity::Info }).node(node).key(KEY))
+    Some(finding.severity(if is_sure { Severity::Warning } else { Severity::Info }).node(node).key(KEY))
 }

@@ -30,7 +30,7 @@ fn compressed_offsets(node: &Node) -> Option<Finding> {
         format!("{node} compresses offsets ({KEY}={codec}), which fails in Kafka {}", hit.describe());
     let finding = Finding::at(Code::KL613, setting.place(), message)
         .label("KAFKA-19760")
-        .with_severity(if node.versions.within(affected) { Severity::Warning } else { Severity::Info })
+        .severity(if node.versions.within(affected) { Severity::Warning } else { Severity::Info })
         .help(
             "The broker overfills compressed batches, and consumers cannot commit their offsets \
              (RecordTooLargeException). Remove the setting, or upgrade to 4.0.2, 4.1.1 or later.",

@@ -151,5 +151,5 @@ fn judge(policy: &Policy, title: &str, anchor: Span, value: Value<'_>) -> Option
     };
     let label = value.origin.map_or_else(|| demand.to_string(), |origin| format!("{origin}; it {demand}"));
     let help = format!("This is the rule `{name}` in your settings.");
-    Some(finding.label(label).key(key).with_severity(policy.severity).help(help).policy(name))
+    Some(finding.label(label).key(key).severity(policy.severity).help(help).policy(name))
 }

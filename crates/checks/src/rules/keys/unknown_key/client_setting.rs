@@ -73,7 +73,7 @@ fn misspelt(
     Some(
         Finding::at(Code::KL501, setting.name.slice(), format!("{} does not know {name}", neighbour.title()))
             .label(format!("must be {right}"))
-            .with_severity(severity)
+            .severity(severity)
             .help(format!("The program ignores it without a message, and uses its default. {advice}"))
             .key(name),
     )
@@ -135,7 +135,7 @@ fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
         setting.name
     );
     let finding = Finding::at(Code::KL501, setting.name.slice(), message)
-        .with_severity(cost::severity(is_costly))
+        .severity(cost::severity(is_costly))
         .label(why)
         .help("The client ignores unknown settings, so its default applies. Correct the name.")
         .key(setting.name.as_str());

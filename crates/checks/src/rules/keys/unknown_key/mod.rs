@@ -41,7 +41,7 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     Some(if loss::by_unknown(owner, setting, near.as_ref()) {
         finding
     } else {
-        finding.with_severity(Severity::Info)
+        finding.severity(Severity::Info)
     })
 }
 
@@ -58,7 +58,7 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
             format!("{} is a variable of Bitnami's image and has no effect on {node}", shown(setting));
         let help = "Other images do not need it, so nothing is lost. Remove it.";
         let finding = at(Code::KL501, setting, message).label("only for Bitnami's image").help(help);
-        return Some(finding.with_severity(Severity::Info));
+        return Some(finding.severity(Severity::Info));
     }
     if let Some(node) = owner.node.filter(|n| n.image_known && n.image.family != Family::Wurstmeister)
         && key == "create.topics"
@@ -104,7 +104,7 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
         let message = format!("Kafka {releases} have no {} setting {}", owner.what, shown(setting));
         let finding = at(Code::KL501, setting, message).label("unknown key").help(help);
         return Some(if newer.is_some() && in_other_unit.is_none() {
-            finding.with_severity(Severity::Info)
+            finding.severity(Severity::Info)
         } else {
             finding
         });

@@ -25,7 +25,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             let hint = near.map_or_else(String::new, |near| format!("; did you mean {}?", near.key));
             out.push(
                 Finding::at(Code::KL501, key.slice(), format!("topics have no setting `{name}`{hint}"))
-                    .with_severity(Severity::Error)
+                    .severity(Severity::Error)
                     .topic(&topic.name)
                     .label("unknown key")
                     .help("Kafka refuses to create or change the topic: `Unknown topic config name`. Correct the name, or remove it."),

@@ -66,7 +66,7 @@ fn finding(neighbour: &Neighbour, protocol: &Protocol, version: &str, at: &Setti
         neighbour.title()
     );
     Finding::at(Code::KL816, at.place(), message)
-        .with_severity(Severity::Error)
+        .severity(Severity::Error)
         .help(format!("{EFFECT} Set a newer version: `{}`.", protocol.example))
         .key(at.name.as_str())
 }
@@ -85,7 +85,7 @@ fn old_release(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Finding> {
     let message = format!("{} is too old for these brokers, which run Kafka 4", neighbour.title());
     let finding = Finding::at(Code::KL816, image.slice(), message)
         .label("its Kafka client is too old")
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .help(format!("{EFFECT} Use release {} or later.", numbers.join(".")))
         .key("image");
     Some(finding)

@@ -27,7 +27,7 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
         .label("has a librdkafka before 2.6.1")
         .related_value(place, "logs in with SCRAM")
         .help(format!("The broker answers `invalid credentials`, even if the password is right. {advice}"));
-    Some(finding.with_severity(Severity::Warning).key(name))
+    Some(finding.severity(Severity::Warning).key(name))
 }
 
 /// What is too old, the place of its release, and the advice.

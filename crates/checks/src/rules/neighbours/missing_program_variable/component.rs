@@ -30,7 +30,7 @@ fn without(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
     (is_kafka && neighbour.settings.get(&brokers).is_none() && neighbour.settings.iter().any(uses)).then(|| {
         let message = format!("{} does not find Kafka without {brokers}", neighbour.title());
         Finding::at(Code::KL810, setting.name.slice(), message)
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .label("has no brokers")
             .help("It then connects to localhost:9092, which is its own container. Add `brokers` with the address of the broker's container.")
             .key(brokers)

@@ -43,5 +43,5 @@ fn judge(logstash: &Neighbour, plugin: &Link<'_>) -> Option<Finding> {
         "The pipeline does not start, even if the JAAS file has a serviceName. Set {NAME}, usually to \
          \"kafka\"{other}."
     ));
-    Some(finding.with_severity(Severity::Warning).key(NAME))
+    Some(finding.severity(Severity::Warning).key(NAME))
 }

@@ -67,7 +67,7 @@ fn incomplete_worker(neighbour: &Neighbour) -> Option<Finding> {
     let first = lacking.first()?;
     let message = format!("{} does not start without {}", neighbour.title(), join_names(&lacking));
     let finding = Finding::new(Code::KL810, neighbour.anchor, message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label("the settings of the worker")
         .help(format!("The worker ends: `Missing required configuration \"{first}\" which has no default value`. Add it."))
         .key(*first);
@@ -138,7 +138,7 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
     let severity = if process.build.is_some() { Severity::Warning } else { Severity::Error };
     Some(
         finding
-            .with_severity(severity)
+            .severity(severity)
             .label(if lacking.len() == 1 {
                 "this variable is missing"
             } else {
@@ -177,7 +177,7 @@ fn missing_option(neighbour: &Neighbour) -> Option<Finding> {
         let finding = Finding::at(Code::KL810, other.name.slice(), message)
             .label(format!("needs {option}"))
             .help(format!("Current releases end with the message `{says}`. Add the option to the command."));
-        Some(finding.with_severity(Severity::Warning).key(*option))
+        Some(finding.severity(Severity::Warning).key(*option))
     })
 }
 
@@ -285,7 +285,7 @@ fn without_id(neighbour: &Neighbour) -> Option<Finding> {
         let message = format!("{} needs {} beside the address", neighbour.title(), join_names(&lacking));
         (!lacking.is_empty()).then(|| {
             Finding::at(Code::KL810, link.servers.name.slice(), message)
-                .with_severity(Severity::Warning)
+                .severity(Severity::Warning)
                 .label("a part of this cluster is missing")
                 .help(format!(
                     "Without it, Conduktor does not set up the cluster. Set {}.",
@@ -335,7 +335,7 @@ fn without_number(neighbour: &Neighbour) -> Option<Finding> {
     };
     let finding = Finding::at(Code::KL810, first.name.slice(), message)
         .label(label)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .help(format!(
             "The program reads its clusters one after the other, from number 0 on: {example}.{zero}"
         ))
@@ -368,7 +368,7 @@ fn without_servers(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> 
     let message = format!("{} has no address for its cluster {}", neighbour.title(), name.value);
     let finding = Finding::at(Code::KL810, name.name.slice(), message)
         .label(format!("{variable} is not set"))
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .help(format!("It cannot show this cluster. Set {variable} to the address of a broker."))
         .key(&variable);
     Some(finding)

@@ -16,7 +16,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let own = ["key.converter", "value.converter"].into_iter().filter_map(|key| worker.get(key));
         let severity = if worker.is_started_by_image { Severity::Error } else { Severity::Warning };
         out.extend(
-            own.filter_map(|class| no_converter(&class.value)).map(|finding| finding.with_severity(severity)),
+            own.filter_map(|class| no_converter(&class.value)).map(|finding| finding.severity(severity)),
         );
     }
     let of_connectors = cx.model.connectors.iter().flat_map(Connector::classes);
@@ -31,7 +31,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let own: Vec<&Text> = own.map(|setting| &setting.value).collect();
         out.extend(own.iter().find(|class| lacks(neighbour, class)).map(|class| {
             finding(neighbour, class, "does not start")
-                .with_severity(Severity::Error)
+                .severity(Severity::Error)
                 .help(format!("The worker ends: `Class {class} could not be found`. {INSTALL}"))
         }));
         let mut seen: Vec<&str> = own.iter().map(|class| class.as_str()).collect();
@@ -82,7 +82,7 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> 
             "The worker ends: `Class {} could not be found`. Use the image confluentinc/cp-kafka-connect, which has it.",
             class.value.as_str().trim()
         );
-        finding(worker, &class.value, "does not start").with_severity(Severity::Error).help(help)
+        finding(worker, &class.value, "does not start").severity(Severity::Error).help(help)
     })
 }
 

@@ -35,7 +35,7 @@ fn shared((a, first): &(&Neighbour, Reader), (b, second): &(&Neighbour, Reader))
     let (key, default) = (first.key, first.default);
     let message = format!("{a} and {b} read the same topics in one group, {default}");
     let finding = Finding::at(Code::KL813, theirs.name.slice(), message)
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .label(format!("no {key}: the default is {default}"))
             .related_value(ours.name.slice(), "the same default here")
             .help(format!(

@@ -40,5 +40,5 @@ fn judge(cx: &OneCluster<'_>, neighbour: &Neighbour) -> Option<Finding> {
         "Unless the topics exist, the program stops: `Topic replication factor must be {allowed}`. Set {} to {allowed}.",
         join_all(&names)
     );
-    Some(finding.help(help).with_severity(Severity::Warning).key(names.first()?))
+    Some(finding.help(help).severity(Severity::Warning).key(names.first()?))
 }

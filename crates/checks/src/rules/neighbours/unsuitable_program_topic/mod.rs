@@ -39,7 +39,7 @@ pub(crate) fn used_twice(cx: &WholeRun<'_>, out: &mut Sink) {
             Give each topic its own name.";
         let finding = Finding::at(Code::KL822, second.place(), message)
             .label("the same topic again")
-            .with_severity(Severity::Warning);
+            .severity(Severity::Warning);
         out.push(finding.related_value(first.place(), "its first use").help(help).key(second.name.as_str()));
     }
 }
@@ -60,7 +60,7 @@ fn journal(neighbour: &Neighbour, topic: &Topic) -> Option<Finding> {
     let (key, value) = topic.configs.iter().find(is_wrong)?;
     let message = format!("{} does not start with {key}={value} of its topic {name}", neighbour.title());
     let finding = Finding::at(Code::KL822, value.slice(), message)
-            .with_severity(Severity::Error)
+            .severity(Severity::Error)
             .label("loses parts of the journal")
             .related(neighbour.anchor, "the program")
             .help("The journal must keep all messages. Create it with --config cleanup.policy=delete --config retention.ms=-1, or let the program create it.");
@@ -79,7 +79,7 @@ fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Findi
     let title = neighbour.title();
     let finding = |place, message: String, label: &'static str, help: String| {
         let finding =
-            Finding::at(Code::KL822, place, message).with_severity(Severity::Error).label(label).help(help);
+            Finding::at(Code::KL822, place, message).severity(Severity::Error).label(label).help(help);
         Some(match neighbour.get(key) {
             Some(setting) => finding.related_value(setting.place(), "the program's topic"),
             None => finding.related(neighbour.anchor, "the program"),

@@ -21,7 +21,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let message = format!("{node} counts the node ids from {first_node}, but the voters from {first_voter}");
     let finding = Finding::new(Code::KL114, place, message)
         // No play is known to use the template.
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label(format!("{first_voter} for the first host"))
         .related_if(node.id_setting(), format!("{first_node} for the first host"))
         .help(format!("No controller has the id that the list gives its host, and at least one refuses to start. Write `{counter}` for the id of a voter."))

@@ -30,7 +30,7 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
 
     let message = format!("the voters of cp-ansible name the host {name}, and not its alias {alias}");
     let finding = Finding::at(Code::KL119, alias.slice(), message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label("not used for the voters")
         .help(format!(
             "Up to 8.3, hostname_aliasing_enabled does not apply to the voters, so no quorum forms unless \

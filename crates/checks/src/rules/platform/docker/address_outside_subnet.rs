@@ -22,7 +22,7 @@ fn on_network(cx: &OneNode<'_>, network: &Network) -> Option<Finding> {
     let message = format!("the address {own} of {node} is outside the subnet of the network {name}");
     let finding = Finding::at(Code::KL010, written.slice(), message)
         // A network that already exists may have another subnet.
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label(format!("not in {first}"))
         .related_text(first, "the subnet")
         .help("Docker does not start a container with such an address.")

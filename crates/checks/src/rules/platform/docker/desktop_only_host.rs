@@ -60,7 +60,7 @@ fn in_workflow(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     let finding = Finding::at(Code::KL248, listener.host, message)
             .label("only Docker Desktop knows it")
             .help("The runner is a Linux machine, so clients connect once and then find no broker. Advertise localhost and the published port.")
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .key("advertised.listeners")
             .node(node);
     Some(finding)
@@ -96,7 +96,7 @@ fn on_loopback(cx: &Context<'_>, node: &Node, value: &Text, host: &str, port: u1
                      \"{port}:{}\".",
                     entry.target.start
                 ))
-                .with_severity(Severity::Warning)
+                .severity(Severity::Warning)
                 .key("ports")
                 .node(node);
     Some(finding)

@@ -76,7 +76,7 @@ pub(crate) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
         );
         let finding = Finding::at(Code::KL249, connection.asked, message)
                 .label("containers cannot resolve this host")
-                .with_severity(Severity::Warning)
+                .severity(Severity::Warning)
                 .effect(Effect::Misbehaves, None)
                 .help("The client never connects. Run `docker network create kafka`, and start both containers with --network kafka.")
                 .key(connection.key);

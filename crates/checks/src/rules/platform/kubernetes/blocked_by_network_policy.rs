@@ -187,7 +187,7 @@ fn blocked_clients(cx: &OneCluster<'_>, node: &Node, incoming: &Isolation<'_>, o
         }
     }
     for (address, finding) in blocked {
-        out.push(if in_use.contains(&address) { finding.with_severity(Severity::Info) } else { finding });
+        out.push(if in_use.contains(&address) { finding.severity(Severity::Info) } else { finding });
     }
 }
 

@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             true => dotted(one.key.span(), &one.path, &one.meant),
             false => typo(one.key.span(), &one.path, &one.meant),
         };
-        out.push(finding.with_severity(cost::severity(is_costly)).key(&one.path));
+        out.push(finding.severity(cost::severity(is_costly)).key(&one.path));
     }
     out.extend(notes.left_out.chunk_by(|a, b| a.file() == b.file()).filter_map(left_out));
 }

@@ -76,7 +76,7 @@ fn finding(node: &Node, caller: &Node, asked: &Asked<'_>, service: &Service) -> 
             .help("Other pods can only reach this controller through the Service, so it cannot join the quorum.")
     };
     finding
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .advise(format!("Add port {port} to the Service, and set publishNotReadyAddresses: true there."))
         .key(asked.setting.key())
 }

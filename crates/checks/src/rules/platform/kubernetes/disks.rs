@@ -47,7 +47,7 @@ fn of_root(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
     );
     let finding = Finding::at(Code::KL306, disk.target.slice(), message)
         .label("a new disk")
-        .with_severity(severity_on(cx, disk))
+        .severity(severity_on(cx, disk))
         .help(format!(
             "This image runs Kafka as user {user}, so it stops with `AccessDeniedException` on most kinds \
              of disks. Add `fsGroup: {user}` to the securityContext of the pod."
@@ -101,7 +101,7 @@ fn lost_found(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
         format!("the log directory of {} is the root of a disk, which may contain lost+found", node.title());
     let finding = Finding::at(Code::KL308, disk.target.slice(), message)
         .label("the root of the disk")
-        .with_severity(severity_on(cx, disk))
+        .severity(severity_on(cx, disk))
         .help(folder_in_log_dirs::HELP)
         .advise(folder_in_log_dirs::use_subfolders(node, |dir| disks.iter().any(|disk| disk.path() == dir)))
         .key("log.dirs");

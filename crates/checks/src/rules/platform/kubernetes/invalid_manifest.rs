@@ -73,7 +73,7 @@ fn finding(object: &InvalidObject, InvalidField { path, place, flaw }: &InvalidF
     };
     Finding::new(Code::KL675, *place, format!("Kubernetes refuses {title}: {what}"))
         .label(label)
-        .with_severity(if object.is_for_nodes { Severity::Error } else { Severity::Info })
+        .severity(if object.is_for_nodes { Severity::Error } else { Severity::Info })
         .help(format!("The object cannot be applied. {advice}"))
         .key(format!("{} {path}", object.name))
 }
@@ -96,7 +96,7 @@ fn misspelt(object: &InvalidObject, key: &str, place: Span, meant: &str) -> Find
     let InvalidObject { kind, name, .. } = object;
     Finding::new(Code::KL675, place, format!("the {kind} {name} has no field {key}; did you mean {meant}?"))
         .label("unknown field")
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
         .help(format!("kubectl refuses the object, and less strict tools drop the field. Write {meant}."))
         .key(format!("{name} {key}"))
@@ -114,7 +114,7 @@ fn taken(object: &InvalidObject, place: Span) -> Finding {
             .help(format!("Kustomize refuses two objects with the same name. {ADVICE}"));
     }
     finding
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
         .help(format!("The one that is applied last replaces the other. {ADVICE}"))
 }
@@ -132,7 +132,7 @@ fn repeated(object: &InvalidObject, key: &str, place: Span) -> Finding {
             .help(format!("Kustomize refuses the file. {advice}"));
     }
     finding
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
         .help(format!("kubectl silently drops the first one, and Kustomize refuses the file. {advice}"))
 }

@@ -30,7 +30,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
                 .related_text(&missing.name, format!("the {kind}"))
                 .help(format!("The container is not started: CreateContainerConfigError. {advice}"))
                 .key(missing.variable.as_str());
-            out.push(finding.with_severity(Severity::Warning).effect(Effect::RefusesStart, None));
+            out.push(finding.severity(Severity::Warning).effect(Effect::RefusesStart, None));
         }
     }
 }

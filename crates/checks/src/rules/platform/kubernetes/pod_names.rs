@@ -191,7 +191,7 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Finding> 
     let message =
         format!("{node} advertises a name that needs a Service called {name}, but the manifests have none");
     let finding = unresolved(cx, host, message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .help(format!(
             "Clients in other pods get an UnknownHostException. Add a headless Service (`clusterIP: None`) \
              called {name} that selects these pods, or, if it is in another file, check that file too."
@@ -260,7 +260,7 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
     let message = format!("{node} {what} {host}, but no Service in the manifests has this name");
     let finding = Finding::at(code, host, message)
         .label("unknown in Kubernetes")
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .help(format!(
             "Whoever uses this name gets an UnknownHostException. The Service of this pod is called {right}."
         ))

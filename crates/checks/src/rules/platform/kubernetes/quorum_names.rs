@@ -41,7 +41,7 @@ pub(super) fn without_pods(cx: &Context<'_>, node: &Node, setting: &Setting) -> 
     let message =
         format!("{host} is unknown in Kubernetes, and no other name in {key} leads to a controller");
     let finding = Finding::at(Code::KL119, host, message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label("no pod has this name")
         .related_text(&set.name, "gives the controllers their names")
         .help(format!(

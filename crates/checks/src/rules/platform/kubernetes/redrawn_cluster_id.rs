@@ -19,7 +19,7 @@ fn drawn_by_chart(cx: &Context<'_>, node: &Node) -> Option<Finding> {
     );
     let finding = Finding::new(Code::KL133, id.span, message)
         .label("a new id at each upgrade or sync")
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .help(
             "After the next upgrade or sync, the id no longer matches the one on the disks, and nodes fail \
              to start or to join. Set a fixed cluster id in the values. If the cluster has data, take the \

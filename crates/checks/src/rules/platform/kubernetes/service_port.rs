@@ -87,9 +87,7 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
         if let Some((service, _)) = ways_to(listener.host.as_str()).first() {
             let finding = foreign_address::finding(node, &listener, "the name of a Service, not of the pod");
             out.push(
-                finding
-                    .with_severity(Severity::Warning)
-                    .related_text(&service.name, "has an address of its own"),
+                finding.severity(Severity::Warning).related_text(&service.name, "has an address of its own"),
             );
         }
     }

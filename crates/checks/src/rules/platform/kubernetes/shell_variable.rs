@@ -14,8 +14,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         // Kafka cannot parse an address like this.
         let is_address = |key: &str| node.settings.get(key).is_some_and(|s| s.value.span().contains(*span));
         if ["listeners", "advertised.listeners", "controller.quorum.voters"].into_iter().any(is_address) {
-            finding =
-                finding.with_severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Config));
+            finding = finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Config));
         }
         for (span, _) in pod.shell_variables.iter().skip(1) {
             finding = finding.related(*span, "and here");

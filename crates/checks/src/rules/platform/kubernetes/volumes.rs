@@ -26,7 +26,7 @@ fn in_empty_dir(cx: &OneNode<'_>) -> Option<Finding> {
     let message = format!("{} stores its data in an emptyDir, which is deleted with its pod", node.title());
     let finding = Finding::at(Code::KL303, volume.target.slice(), message)
         .label("not persistent")
-        .with_severity(severity(cx))
+        .severity(severity(cx))
         .help("Each update of the StatefulSet replaces its pods, and their data is lost.")
         .advise(Advice::keep_disk(node, &dirs, Some(volume)))
         .precaution(terms(cx, node).precaution)
@@ -56,7 +56,7 @@ fn edited_config_map(cx: &OneNode<'_>, out: &mut Sink) {
         let message = format!("a command of {} changes {file}, but that file is read-only", cx.node);
         let finding = Finding::at(Code::KL629, file.slice(), message)
             .label("cannot be changed")
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .related_text(mount, "ConfigMaps and Secrets are always mounted read-only")
             .help("The command fails, so the pod does not start, or Kafka gets the file as it is. Copy the file to an emptyDir, and change and use that copy.");
         out.push(finding.key("server.properties"));

@@ -60,7 +60,7 @@ fn left_from_sample(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     );
     let finding = Finding::at(Code::KL124, first, message)
         .label("the broker's own host")
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .related_value(listed.place(), "not used to find the leader")
         .help(help)
         .node(node)
@@ -117,9 +117,7 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     } else if all {
         finding.help("The node never finds the leader and shuts down.")
     } else {
-        finding
-            .with_severity(Severity::Warning)
-            .help("The node finds the leader only through the other entries.")
+        finding.severity(Severity::Warning).help("The node finds the leader only through the other entries.")
     };
 
     let is_only_port = wrong.iter().all(|(link, _)| broker_port::right_port(cx, link).is_some());

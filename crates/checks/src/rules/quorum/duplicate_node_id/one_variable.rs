@@ -26,7 +26,7 @@ fn finding(variable: &str, users: &[(&Node, &Setting)]) -> Option<Finding> {
 
     let mut finding = Finding::at(Code::KL101, setting.place(), message)
         // Someone may start the services one by one, each with another value.
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .key(setting.key())
         .label(format!("the id of {last}"))
         .help(WHY)

@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.push(
         Finding::at(Code::KL101, setting.place(), message)
             // The group may have only one host.
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .key(setting.key())
             .label("the same on each host")
             .related(quorum, "made for a group of hosts")

@@ -27,7 +27,7 @@ pub(super) fn directory_ids(cx: &Context<'_>, nodes: &[&Node]) -> Option<Finding
     let is_certain = has_own_scripts && all.len() == nodes.len();
     let finding = Finding::new(Code::KL128, first.place, message)
         .label("another id on each node")
-        .with_severity(if is_certain { Severity::Error } else { Severity::Warning })
+        .severity(if is_certain { Severity::Error } else { Severity::Warning })
         .help("A node gives no vote to one that expects another directory id, so no leader is elected.")
         .advise(DRAW_ONCE)
         .effect(Effect::CannotJoin, None)

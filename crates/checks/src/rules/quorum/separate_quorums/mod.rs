@@ -57,7 +57,7 @@ fn by_debezium(controllers: &[&Node]) -> Option<Finding> {
             "From 3.2 on, debezium/kafka is meant for a single controller, and the nodes never find each other. Use apache/kafka for several, \
              or run one controller.",
         )
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .key("controller.quorum.voters");
     for node in &alone {
         finding.add_node(node.at);
@@ -132,7 +132,7 @@ fn static_voters(cx: &Context<'_>, node: &Node, controllers: usize) -> Option<Fi
     Some(if standalone.is_some() && several {
         finding.effect(Effect::DataAtRisk, None).harm(Harm::SplitsQuorum)
     } else {
-        finding.with_severity(Severity::Info).effect(Effect::Misbehaves, None)
+        finding.severity(Severity::Info).effect(Effect::Misbehaves, None)
     })
 }
 

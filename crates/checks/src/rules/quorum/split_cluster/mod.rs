@@ -431,10 +431,12 @@ fn is_own_quorum(node: &Node) -> bool {
 /// That nodes belong together is a guess. But if they fail on their own, there is an error either way, and the split explains it.
 pub(super) fn raise_beside_errors(_: &Context<'_>, found: &mut [Finding]) {
     let follows_split = |d: &&Finding| d.code.meta().hidden_by.iter().any(|cause| cause.code == Code::KL140);
-    let errors = found.iter().filter(|d| d.severity() == Severity::Error).filter(follows_split);
+    let errors = found.iter().filter(|d| d.is_error()).filter(follows_split);
     let failing: HashSet<NodeRef> = errors.flat_map(|d| d.nodes.iter().copied()).collect();
 
-    for split in found.iter_mut().filter(|d| d.code == Code::KL140 && d.severity() == Severity::Warning) {
+    for split in
+        found.iter_mut().filter(|d| d.code == Code::KL140 && d.current_severity() == Severity::Warning)
+    {
         if split.nodes.iter().any(|node| failing.contains(node)) {
             split.raise(Severity::Error);
         }

@@ -75,7 +75,7 @@ fn by_luck(cx: &Context<'_>, list: &Listed<'_>, voter: &Voter<'_>, owners: &Owne
         )
         .advise(format!("Write {name} instead."))
         .replacing(voter.address.host, name)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .key("controller.quorum.voters")
         .node(list.node),
     )
@@ -158,7 +158,7 @@ fn finding(
     let mut finding = Finding::at(Code::KL119, voter.address.host, message)
         .label("containers cannot resolve this host")
         .related(process.name.span(), format!("node {} is here", voter.id_text))
-        .with_severity(if (stopped || may_lead) && is_certain { Severity::Error } else { Severity::Warning })
+        .severity(if (stopped || may_lead) && is_certain { Severity::Error } else { Severity::Warning })
         .help(format!("The name cannot be resolved (UnknownHostException), so {outcome}"))
         .advise(advice)
         .key("controller.quorum.voters");

@@ -36,7 +36,7 @@ pub(super) fn finding(cx: &OneCluster<'_>) -> Option<Finding> {
         voter.id_text
     );
     let finding = Finding::at(Code::KL119, voter.address.host, message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label("no container has this name")
         .related(node.anchor, "publishes no port for the quorum")
         .help("Unless a name server knows this container, the quorum lacks this voter.")

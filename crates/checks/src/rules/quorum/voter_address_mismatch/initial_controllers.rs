@@ -16,7 +16,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
     let can_elect = cx.links.initial.chunk_by(|one, next| one.from == next.from).any(may_win);
     let severity = if can_elect { Severity::Warning } else { Severity::Error };
-    let blocking = |finding: Finding| finding.harm(Harm::BlocksLink).with_severity(severity);
+    let blocking = |finding: Finding| finding.harm(Harm::BlocksLink).severity(severity);
 
     let mut reported = HashSet::default();
     let mut found = Vec::new();

@@ -25,7 +25,7 @@ pub(super) fn finding(link: &Link<'_>) -> Option<Finding> {
     let message =
         format!("the voter list has node {id} on port {port}, but {node} does not listen on that port");
     let finding = Finding::at(Code::KL117, link.asked.entry, message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label(format!("where other nodes look for node {id}"))
         .related_value(setting.place(), "its listeners")
         .help("The other nodes look for a controller only at its address in this list.")

@@ -140,7 +140,7 @@ fn with_help(
             .help(format!("This list leads to {other}, a controller of another cluster, so the node never joins its own."))
             .advise(format!("Give it the list of {}.", mismatch.reference.node)),
         Outcome::AsksExtraVoters => finding
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .effect(Effect::Misbehaves, None)
             .help("The broker still finds the leader, but the lists should be the same on every node.")
             .advise(
@@ -148,7 +148,7 @@ fn with_help(
             )
             .precaution(KEEP_VOTERS),
         Outcome::MayBeAlias => finding
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .help("This only works if both names resolve to the same node.")
             .advise("Write each voter the same way on every node."),
     }

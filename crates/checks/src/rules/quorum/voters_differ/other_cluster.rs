@@ -58,7 +58,7 @@ fn finding(node: &Node, joined: &Home<'_>, beside: &Home<'_>) -> Option<Finding>
     let (theirs, ours) = (path::file_name(joined.folder), path::file_name(beside.folder));
     let message = format!("{node} is in the folder {ours}, but lists the controllers of {theirs}");
     let finding = Finding::at(Code::KL116, quorum::list(node)?.slice().trim(), message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label(format!("the controllers of {theirs}"))
         .related_value(quorum::list(beside.controller)?.slice().trim(), format!("the controllers of {ours}"))
         .help(format!("A node only contacts the controllers in its own list, so this one never joins {ours}."))

@@ -71,9 +71,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 finding = match (relation, transactions::user(cx)) {
                     (Relation::Fails, Some(user)) => finding.related(user, "needs transactions"),
                     (Relation::MayFail, Some(user)) => {
-                        finding.with_severity(Severity::Warning).related(user, "needs transactions")
+                        finding.severity(Severity::Warning).related(user, "needs transactions")
                     }
-                    (Relation::Fails, None) => finding.with_severity(without_transactions(cx, brokers)),
+                    (Relation::Fails, None) => finding.severity(without_transactions(cx, brokers)),
                     _ => finding,
                 };
             }
@@ -254,7 +254,7 @@ fn finding(
     });
     let mut finding = Finding::at(code, setting.place(), message)
         .label(label)
-        .with_severity(severity)
+        .severity(severity)
         .help(help)
         .advise(advice)
         .fix_if(fix.flatten());
@@ -320,7 +320,7 @@ fn of_topic(topic: &Topic, brokers: &[&Node]) -> Option<Finding> {
     let nodes = join_nodes(brokers.iter());
     let finding = Finding::at(code, place, message)
         .label(label(relation))
-        .with_severity(severity)
+        .severity(severity)
         .help(help)
         .key(KEY)
         .topic(&topic.name);

@@ -40,7 +40,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             least.value
         );
         let finding = Finding::at(Code::KL311, setting.place(), message)
-            .with_severity(severity)
+            .severity(severity)
             .label("too few")
             .help(format!(
                 "{topics} reject every write (NotEnoughReplicasException), and the program hangs at its start. Set all of its replication \

@@ -33,7 +33,7 @@ fn too_high(brokers: &Brokers<'_>, node: &Node, setting: &Setting) -> Option<Fin
     let message = format!("{key} is {value}, but the cluster has {}", brokers.describe());
     let finding = Finding::at(Code::KL310, setting.place(), message)
         .label(format!("needs {value} brokers"))
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .help(format!(
             "Confluent Server cannot create this topic, and logs INVALID_REPLICATION_FACTOR again and again. Set {} to {}.",
             spelled(node, key),
@@ -62,7 +62,7 @@ fn not_set(brokers: &Brokers<'_>, node: &Node) -> Option<Finding> {
         if stops { ". It starts, but stops ten minutes later if it cannot store its license" } else { "" };
     let mut finding = Finding::new(Code::KL310, node.anchor, message)
         .label(format!("the node {node} uses the default"))
-        .with_severity(if stops { Severity::Warning } else { Severity::Info })
+        .severity(if stops { Severity::Warning } else { Severity::Info })
         .help(format!(
             "Confluent Server cannot create {} (INVALID_REPLICATION_FACTOR){effect}. Set {} to {}.",
             join_names(&topics),

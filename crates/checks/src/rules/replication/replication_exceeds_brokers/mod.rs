@@ -80,7 +80,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
 
     out.extend(not_set(cx, brokers, &unset, || transactions::user(cx)).map(with_harm).map(|finding| {
         let is_needed = finding.keys.iter().any(|key| key == SHARE) && has_share_consumer(cx);
-        if is_needed { finding.with_severity(Severity::Warning) } else { finding }
+        if is_needed { finding.severity(Severity::Warning) } else { finding }
     }));
 
     let topics = || cx.topics();
@@ -102,7 +102,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
                 .iter()
                 .any(|n| deployment.is_some() && n.process.map(|at| at.deployment) == deployment);
             let is_sure = is_ours || topic.owner.is_some() || cx.cluster.declared;
-            out.push(if is_sure { finding } else { finding.with_severity(Severity::Warning) });
+            out.push(if is_sure { finding } else { finding.severity(Severity::Warning) });
         }
     }
 }
@@ -162,7 +162,7 @@ fn too_high(
     let message = format!("{key} is {value}, but the cluster has {}", brokers.describe());
     let mut finding = Finding::at(Code::KL310, setting.place(), message)
         .label(format!("needs {value} brokers"))
-        .with_severity(*severity)
+        .severity(*severity)
         .help(effect.to_string())
         .advise(advice)
         .fix_if(fix)
@@ -209,7 +209,7 @@ fn not_set(
     let (advice, fix) = advice(cx, brokers, brokers.nodes.iter().copied(), &keys);
     let mut finding = Finding::new(Code::KL310, first.anchor, message)
         .label(format!("the node {first} uses the default"))
-        .with_severity(*severity)
+        .severity(*severity)
         .help(effect.to_string())
         .advise(advice)
         .fix_if(fix);

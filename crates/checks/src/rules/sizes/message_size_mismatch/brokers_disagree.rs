@@ -43,7 +43,7 @@ fn unless_overridden(finding: Finding, running: &[(&Node, Cap<'_>)]) -> Finding 
     if running.iter().any(|(_, cap)| cap.bytes != dynamic.bytes) {
         return finding;
     }
-    finding.with_severity(Severity::Warning).related(dynamic.place(), "hides the difference while it is set")
+    finding.severity(Severity::Warning).related(dynamic.place(), "hides the difference while it is set")
 }
 
 fn in_state(cx: &Context<'_>, running: &[(&Node, Cap<'_>)]) -> Option<Finding> {
@@ -64,7 +64,7 @@ fn in_state(cx: &Context<'_>, running: &[(&Node, Cap<'_>)]) -> Option<Finding> {
     let message = message((low_node, low.bytes), (high_node, high.bytes));
     let finding = Finding::new(Code::KL401, saved.place(), &message)
         .summary(message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label("a dynamic value, which wins over the files")
         .help(WHY)
         .advise(advice);
@@ -90,7 +90,7 @@ fn in_files(limits: &[BrokerLimit<'_>]) -> Option<Finding> {
 
     // The limit of a controller does not count.
     if lowest.node.roles().is_none() || highest.node.roles().is_none() {
-        finding = finding.with_severity(Severity::Warning);
+        finding = finding.severity(Severity::Warning);
         finding.why_only_warning = Some("the files do not show that both nodes are brokers");
     }
 

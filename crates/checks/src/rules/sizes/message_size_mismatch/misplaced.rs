@@ -88,7 +88,7 @@ impl<'m> Misplaced<'m> {
     ) -> Option<Finding> {
         let (finding, bytes) =
             among_brokers(brokers, self).or_else(|| below_producer(self, producers, accepted))?;
-        let finding = self.explain(finding).with_severity(Severity::Warning);
+        let finding = self.explain(finding).severity(Severity::Warning);
         Some(finding.advise(what_to_set(brokers, bytes)).keys([MAX_REQUEST_SIZE, MESSAGE_MAX_BYTES]))
     }
 }

@@ -131,7 +131,7 @@ fn findings(
 }
 
 fn has_fault(found: &[Finding]) -> bool {
-    found.iter().any(|finding| finding.severity() > Severity::Info)
+    found.iter().any(|finding| finding.is_serious())
 }
 
 /// Only the brokers have limits, and those agree.
@@ -169,7 +169,7 @@ fn have_one_limit(cx: &Subject<'_>, brokers: &[&Node]) -> bool {
 
 /// One KL401 points to the misplaced limits of all brokers.
 pub(super) fn hide_misplaced_limits(cx: &Context<'_>, found: &mut [Finding]) {
-    let own = found.iter().filter(|one| one.code == Code::KL401 && one.severity() > Severity::Info);
+    let own = found.iter().filter(|one| one.code == Code::KL401 && one.is_serious());
     let lines =
         HashSet::from_iter(own.flat_map(Finding::labels).map(|(label, _)| cx.sources.line(label.span)));
 

@@ -49,7 +49,7 @@ pub(super) fn check(
     let message =
         format!("{node} accepts messages of {}, but producers send at most 1 MiB by default", size(*bytes));
     let finding = Finding::at(Code::KL401, setting.place(), message)
-        .with_severity(Severity::Info)
+        .severity(Severity::Info)
         .label("only raises the limit of the broker")
         .related(producer.anchor, "no other limit was found for this client")
         .help("A producer refuses larger messages itself.")
@@ -111,7 +111,7 @@ fn raised_in_wrong_place(
     );
     let finding = Finding::at(Code::KL401, ignored.name.slice(), &message)
         .summary(message)
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .label("a producer setting")
         .related(anchor, "keeps the default")
         .help("The producer refuses larger messages itself (RecordTooLargeException).")

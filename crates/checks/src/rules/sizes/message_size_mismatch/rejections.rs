@@ -89,14 +89,10 @@ impl<'m> Rejections<'m> {
                 None => Some("the saved state may be out of date"),
             };
             if finding.why_only_warning.is_none() {
-                return finding.with_severity(Severity::Error);
+                return finding.severity(Severity::Error);
             }
         }
-        finding.with_severity(if compared.may_shrink_to(cap.bytes) {
-            Severity::Info
-        } else {
-            Severity::Warning
-        })
+        finding.severity(if compared.may_shrink_to(cap.bytes) { Severity::Info } else { Severity::Warning })
     }
 
     /// Why the files do not prove that messages are rejected.
@@ -180,7 +176,7 @@ impl<'m> Rejections<'m> {
 /// The state may be old, so the finding stays as a hint.
 fn only_in_files(producer: &Producer<'_>, in_files: Cap<'_>, real: Cap<'_>) -> Finding {
     let finding = finding(producer, &format!("the files only allow {}", size(in_files.bytes)));
-    real.show(in_files.show(finding)).with_severity(Severity::Info).label("more than the files allow").help(
+    real.show(in_files.show(finding)).severity(Severity::Info).label("more than the files allow").help(
         "The saved state shows a limit that is high enough, but a cluster that is built from these files \
          will not have it. Add that limit to the files.",
     )

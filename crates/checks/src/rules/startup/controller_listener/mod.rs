@@ -194,7 +194,7 @@ fn shared_listener(
     }
 
     // Its roles are not written down. Up to 3.9, it starts if it becomes only a controller.
-    Some(finding::on_broker(cx, node, inter_broker, name).with_severity(Severity::Warning).node(node))
+    Some(finding::on_broker(cx, node, inter_broker, name).severity(Severity::Warning).node(node))
 }
 
 /// 3.0 starts if the listener is advertised with another address than it is opened with.

@@ -84,7 +84,7 @@ fn without_semicolon(channel: &Channel<'_>) -> Option<Finding> {
         .filter(|s| !s.value.as_str().ends_with(' '))?;
     let mut finding = malformed(channel, setting)?;
     finding.refused_in = VersionSet::NONE;
-    Some(finding.with_severity(Severity::Warning))
+    Some(finding.severity(Severity::Warning))
 }
 
 fn look(cx: &OneNode<'_>, channel: &Channel<'_>) -> Vec<Finding> {
@@ -106,7 +106,7 @@ fn look(cx: &OneNode<'_>, channel: &Channel<'_>) -> Vec<Finding> {
             // A unit may have overrides that are not here.
             Given::Perhaps if has_all_logins_in_settings(cx) || starts_without_file(cx) => {
                 let found = refusal(channel.node, VersionSet::all(), RefusedBy::Broker, finding);
-                out.extend(found.map(|f| f.with_severity(Severity::Warning)));
+                out.extend(found.map(|f| f.severity(Severity::Warning)));
             }
             Given::Perhaps | Given::Likely => {
                 out.extend(missing.iter().find_map(|wanted| kerberos_by_default(channel, wanted)))

@@ -115,5 +115,5 @@ fn finding(channel: &Channel<'_>, module: &Module<'_>, mechanism: &str, lack: La
     if !lack.stops.is_empty() {
         return refusal(node, lack.stops, RefusedBy::Broker, finding);
     }
-    Some(finding.node(node).with_severity(Severity::Warning).effect(Effect::Misbehaves, None))
+    Some(finding.node(node).severity(Severity::Warning).effect(Effect::Misbehaves, None))
 }

@@ -36,7 +36,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
                 .help(fault.help);
             // Kafka only tests a handshake on the listener between the brokers.
             found.extend(if fault.in_handshake && !channel.is_between_brokers() {
-                Some(finding.node(node).with_severity(Severity::Warning).effect(Effect::Misbehaves, None))
+                Some(finding.node(node).severity(Severity::Warning).effect(Effect::Misbehaves, None))
             } else {
                 refusal(node, VersionSet::all(), RefusedBy::Broker, finding)
             });
@@ -103,7 +103,7 @@ fn is_no_algorithm(value: &str) -> bool {
 }
 
 fn identification(setting: &Setting) -> Finding {
-    invalid(setting, setting.place()).with_severity(Severity::Error).help(format!(
+    invalid(setting, setting.place()).severity(Severity::Error).help(format!(
         "Every connection with TLS fails: Unknown identification algorithm. Use https, or accept any host \
          name with an empty value: `{}=`.",
         setting.key()

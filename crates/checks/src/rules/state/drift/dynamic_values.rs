@@ -86,7 +86,7 @@ fn finding(cx: &OneState<'_>, all: &[Override<'_>]) -> Option<Finding> {
     if stake(key) == Some(Stake::Retention) {
         finding = finding.precaution(CHECK_RETENTION);
     }
-    let finding = finding.related(stored.span, "stored in the cluster").with_severity(first.severity(cx)?);
+    let finding = finding.related(stored.span, "stored in the cluster").severity(first.severity(cx)?);
     Some(finding.key(key).help(help(cx, first)?))
 }
 

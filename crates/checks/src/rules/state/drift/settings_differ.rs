@@ -125,7 +125,7 @@ fn finding(cx: &Context<'_>, all: &[Difference<'_>]) -> Option<Finding> {
     let finding = finding.related(first.evidence, format!("{} runs with this", first.node));
     Some(
         finding
-            .with_severity(severity(cx, first.node, first.key))
+            .severity(severity(cx, first.node, first.key))
             .key(first.key)
             .help(danger(first.key))
             .advise(advice(cx, first)),

@@ -36,7 +36,7 @@ fn unread(node: &Node) -> Option<Finding> {
         name.to_lowercase()
     );
     let finding = Finding::at(Code::KL330, setting.place(), message)
-        .with_severity(cost::severity(cost::is_asked_for(setting)))
+        .severity(cost::severity(cost::is_asked_for(setting)))
         .label("only for listeners with SSL")
         .help(help)
         .key(KEY);

@@ -23,7 +23,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             let is_later = layer(loses.origin) > layer(wins.origin);
             if !is_same && (is_later || unit == 0) {
                 let is_costly = cost::matters(loses.key()) && cost::is_asked_for(loses);
-                out.push(finding(wins, loses).with_severity(cost::severity(is_costly)));
+                out.push(finding(wins, loses).severity(cost::severity(is_costly)));
             }
         }
     }

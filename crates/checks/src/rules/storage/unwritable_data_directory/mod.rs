@@ -228,7 +228,7 @@ fn finding(same: &[Fault<'_>]) -> Option<Finding> {
         &Vec::from_iter(sources.iter().copied().map(path_argument)).join(" "),
     ));
     if first.kind == Kind::Folder {
-        finding = finding.with_severity(Severity::Info);
+        finding = finding.severity(Severity::Info);
     }
     if let Some(set) = first.dir.set.filter(|set| *set != span) {
         finding = finding.related(set, "the data goes here");

@@ -160,7 +160,7 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
     Diagnostic {
         has_no_owner,
         code: finding.code,
-        severity: finding.severity(),
+        severity: finding.current_severity(),
         effect: finding.effect,
         refused_by: finding.refused_by,
         refused_in: finding.refused_in,

@@ -7,7 +7,7 @@ use knowledge::secret::is_secret_key;
 /// One for the first error of each rule.
 pub(crate) fn of_errors<'f>(findings: impl Iterator<Item = &'f Finding>) -> Vec<Quote> {
     let (mut quotes, mut rules) = (Vec::new(), HashSet::default());
-    for finding in findings.filter(|finding| finding.severity() == Severity::Error) {
+    for finding in findings.filter(|finding| finding.is_error()) {
         // A finding about a change may quote values at which none of its labels points.
         let may_have_secret =
             finding.code.is_about_change() || finding.keys.iter().any(|key| is_secret_key(key));

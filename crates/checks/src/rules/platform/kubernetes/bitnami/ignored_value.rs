@@ -60,7 +60,7 @@ fn with_dots(lost: &Lost<'_>) -> Option<Finding> {
         None if start.is_empty() => &whole,
         None => right,
     };
-    Some(dotted(value.key, &whole, written).with_severity(cost::severity(lost.is_costly_as(right))))
+    Some(dotted(value.key, &whole, written).severity(cost::severity(lost.is_costly_as(right))))
 }
 
 fn of_other_version(lost: &Lost<'_>) -> Option<Finding> {
@@ -108,7 +108,7 @@ fn of_other_version(lost: &Lost<'_>) -> Option<Finding> {
         finding.related(release.place, "the Helm release")
     };
     let is_idle = matches!(unknown.instead, Instead::Key(other) if lost.is_for_unused_tls(other));
-    Some(finding.with_severity(cost::severity(is_costly)).idle_if(is_idle, "no listener uses TLS"))
+    Some(finding.severity(cost::severity(is_costly)).idle_if(is_idle, "no listener uses TLS"))
 }
 
 /// Reports a key that the chart version reads, but that has no effect because of other values.
@@ -156,7 +156,7 @@ fn without_effect(lost: &Lost<'_>) -> Option<Finding> {
 
     Some(
         Finding::new(Code::KL670, value.key, format!("{own} has no effect, because {reason}"))
-            .with_severity(cost::severity(lost.is_costly_as(&value.path)))
+            .severity(cost::severity(lost.is_costly_as(&value.path)))
             .label("no pod gets this")
             .help(help),
     )
@@ -171,7 +171,7 @@ fn misspelt(lost: &Lost<'_>) -> Option<Finding> {
     };
     let is_read = bitnami_chart::unknown(&right, *version).is_none();
     let severity = cost::severity(lost.is_costly_as(&right));
-    is_read.then(|| typo(value.key, &key(release, &value.path), meant).with_severity(severity))
+    is_read.then(|| typo(value.key, &key(release, &value.path), meant).severity(severity))
 }
 
 /// The init container reads the list with `tr ',;' ' '`.

@@ -51,7 +51,7 @@ fn shared_heap(release: &BitnamiRelease, process: &Process) -> Option<Finding> {
         ["heapOpts", own.as_str(), "controller.heapOpts", "broker.heapOpts"].map(|path| key(release, path));
     let message = format!("{shared} has no effect, because the default of {own} wins");
     let finding = Finding::new(Code::KL670, value.key, message)
-        .with_severity(cost::severity(!is_same_size))
+        .severity(cost::severity(!is_same_size))
         .label(format!("the {role} pods do not get this"))
         .help(format!("Move it to {controller}, and to {broker} if there are separate brokers. The heap must fit into the memory limit of those pods."));
     Some(finding.key(&value.path))

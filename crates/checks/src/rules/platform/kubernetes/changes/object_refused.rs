@@ -161,12 +161,7 @@ impl<'m> Update<'m> {
             "Write `rollingUpdate: null` beside the type.".into(),
             Advice::Apply(node.at, Apply::WithoutRestart),
         ];
-        Some(
-            self.refused(&[difference])?
-                .with_severity(Severity::Warning)
-                .help(help)
-                .advise(Advice::Steps(steps)),
-        )
+        Some(self.refused(&[difference])?.severity(Severity::Warning).help(help).advise(Advice::Steps(steps)))
     }
 
     fn refused(&self, all: &[Difference<'_>]) -> Option<Finding> {

@@ -134,8 +134,7 @@ fn other_controllers(pools: &Pools<'_>) -> Option<Finding> {
         }
     };
     let outcome = format!("Strimzi cannot change the controllers of {}", pools.cluster.name);
-    let finding =
-        report(Code::KL969, &outcome, &all)?.with_severity(severity).effect(Effect::DataAtRisk, None);
+    let finding = report(Code::KL969, &outcome, &all)?.severity(severity).effect(Effect::DataAtRisk, None);
     Some(finding.help(format!(
         "Its quorum is static, but it does not stop the change. {risk}. Keep the controllers as they are, \
          and scale brokers in a pool of their own. For another quorum, create a new cluster and copy the \

@@ -51,7 +51,7 @@ fn replaced_cluster(pools: &Pools<'_>) -> Option<Finding> {
     );
 
     let outcome = format!("Strimzi creates an empty cluster in place of {}", pools.old_cluster.name);
-    Some(report(Code::KL968, &outcome, &[difference])?.with_severity(Severity::Error).help(help))
+    Some(report(Code::KL968, &outcome, &[difference])?.severity(Severity::Error).help(help))
 }
 
 fn removed_pool(pools: &Pools<'_>, pool: &Pool) -> Option<Finding> {
@@ -93,7 +93,7 @@ fn removed_pool(pools: &Pools<'_>, pool: &Pool) -> Option<Finding> {
     let help = format!("Its pods go with it, and {}.", fate(pool.deletes_claims()));
     Some(
         finding
-            .with_severity(severity(is_controller || pool.deletes_claims()))
+            .severity(severity(is_controller || pool.deletes_claims()))
             .help(help)
             .advise(way)
             .key(name.as_str()),
@@ -118,7 +118,7 @@ fn lost_metadata(pools: &Pools<'_>, pool: &Pool, old: &PoolStorage, new: &PoolSt
     );
     let finding = Finding::at(Code::KL968, to.metadata.as_ref().unwrap_or(&to.anchor).slice(), message)
         .label("starts without metadata")
-        .with_severity(Severity::Error)
+        .severity(Severity::Error)
         .help(format!(
             "Strimzi does not copy the log, and no other controller has it, so all topics are lost. \
              Keep volume {was}, and write `kraftMetadata: shared` only there."
@@ -142,7 +142,7 @@ fn removed_volume(
     let message = format!("volume {id} of the node pool {} is removed, with the partitions on it", pool.name);
     let finding = Finding::at(Code::KL968, storage.kind.slice(), message)
         .label(format!("had volume {id}"))
-        .with_severity(severity(volume.deletes_claim))
+        .severity(severity(volume.deletes_claim))
         .help(format!("Strimzi does not move them, and {}.", fate(volume.deletes_claim)))
         .advise(empty_volume(pools, id));
     Some(finding.key(format!("{} volume {id}", pool.name)))

@@ -60,7 +60,7 @@ pub(crate) fn of_pods(cx: &OneCluster<'_>, out: &mut Sink) {
             .label(if setting.is_some() { "decides the client's protocol" } else { "without a setting for the protocol" })
             .related_text(&listener.port, "the listener that answers")
             .help(format!("The broker cannot read its requests and closes each connection. Let {caller} speak {wanted}, or use the port of another listener."));
-        out.push(finding.with_severity(Severity::Warning).key(connection.key));
+        out.push(finding.severity(Severity::Warning).key(connection.key));
     }
 }
 
@@ -140,7 +140,7 @@ fn misfit(
     let at = |place: &Text, message: String| {
         // A patch or a chart may change either side.
         Finding::at(Code::KL803, place.slice(), message)
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .related_text(&listener.port, "the listener that answers")
     };
     if resource.has_tls != listener.has_tls {

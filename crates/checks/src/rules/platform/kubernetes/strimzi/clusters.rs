@@ -122,7 +122,7 @@ fn dropped(cluster: &StrimziCluster, versions: VersionSet) -> Option<Finding> {
         first.slice(),
         format!("Strimzi ignores {first} in the configuration of {name}"),
     )
-    .with_severity(cost::severity(is_costly))
+    .severity(cost::severity(is_costly))
     .label("never reaches Kafka")
     .help(
         "Strimzi manages listeners, logins, roles, ids and folders itself. Remove the setting. \
@@ -261,7 +261,7 @@ fn single_copy(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
              Set {FACTOR} to {}.",
             brokers.min(wanted + 1)
         ))
-        .with_severity(Severity::Warning)
+        .severity(Severity::Warning)
         .key(FACTOR);
     Some(finding)
 }
@@ -282,7 +282,7 @@ fn several_disks(cluster: &StrimziCluster, pools: &[&Pool], versions: VersionSet
     );
     let finding = Finding::at(Code::KL632, disk.slice(), message)
             .label("a second log directory")
-            .with_severity(Severity::Error)
+            .severity(Severity::Error)
             .help("Strimzi refuses the pool. Use a single volume, or Kafka 3.7 or later with Strimzi 0.41 or later.")
             .keeps_data()
             .key("storage");
@@ -443,14 +443,14 @@ fn ephemeral(pool: &Pool, pools: &[&Pool]) -> Option<Finding> {
         );
         let finding = Finding::at(Code::KL303, kind.slice(), message)
             .label("lost with each pod")
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .help("When most controllers restart together, the metadata is lost, and with it all topics. Write type: persistent-claim, with a size. Strimzi cannot change that for running controllers: create a new cluster and copy the topics with MirrorMaker 2.");
         return Some(finding.key("storage"));
     }
     let message = format!("the node pool {} has ephemeral storage, which keeps no data", pool.name);
     let finding = Finding::at(Code::KL303, kind.slice(), message)
             .label("lost with each pod")
-            .with_severity(Severity::Info)
+            .severity(Severity::Info)
             .help("That is fine for tests. Otherwise write type: persistent-claim, with a size. If the cluster has data, do that in a new node pool, and reassign the partitions.")
             .keeps_data()
             .key("storage");

@@ -45,7 +45,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 .harm(Harm::Rejected)
                 .key("listeners");
             if cluster.is_patched || !is_certain {
-                finding = finding.with_severity(Severity::Warning);
+                finding = finding.severity(Severity::Warning);
             }
             out.push(cx.about(cx.model.node(cluster.node), finding));
         }

@@ -34,7 +34,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             Finding::at(Code::KL813, worker.group.as_ref().unwrap_or(&worker.name).slice(), message)
                 .label(if worker.group.is_some() { "the same group" } else { "has Strimzi's default" })
                 .related_text(other.group.as_ref().unwrap_or(&other.name), "the other one")
-                .with_severity(Severity::Warning)
+                .severity(Severity::Warning)
                 .help("Each runs the connectors of the other, and Strimzi deletes them again. Give each its own group.id and its own three storage topics.")
                 .key("group.id"),
         );

@@ -22,5 +22,5 @@ fn finding(mirror: &StrimziMirror) -> Option<Finding> {
             "Strimzi does not start MirrorMaker. Use an alias from spec.clusters, which has {}.",
             join_names(&all)
         ));
-    Some(finding.with_severity(Severity::Error).key("alias"))
+    Some(finding.severity(Severity::Error).key("alias"))
 }

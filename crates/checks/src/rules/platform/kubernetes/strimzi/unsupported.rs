@@ -89,7 +89,7 @@ fn by_operator(cluster: &StrimziCluster, wanted: Option<&Wanted<'_>>) -> Option<
     let who = format!("Strimzi {named}");
     let finding = refusal(cluster, [release].into_iter(), &who)
         .or_else(|| lacks_kafka(named.as_str(), release, wanted?))?;
-    Some(finding.related_text(named, "the release that is installed").with_severity(Severity::Warning))
+    Some(finding.related_text(named, "the release that is installed").severity(Severity::Warning))
 }
 
 /// Only a Strimzi that is newer than the known ones can run its Kafka, so this is a warning.
@@ -98,7 +98,7 @@ fn by_newer_kafka(cluster: &StrimziCluster, wanted: &Wanted<'_>) -> Option<Findi
     let finding =
         refusal(cluster, [newest].into_iter(), &format!("a Strimzi that runs Kafka {}", wanted.name))?;
     let label = format!("Kafka {} needs a Strimzi newer than {}", wanted.name, newest.name);
-    Some(finding.related_text(wanted.place, label).with_severity(Severity::Warning))
+    Some(finding.related_text(wanted.place, label).severity(Severity::Warning))
 }
 
 /// The `installed` Strimzi may be newer than the known `release`. Then it may also run a newer Kafka.

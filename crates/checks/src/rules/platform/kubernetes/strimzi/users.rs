@@ -80,7 +80,7 @@ fn anonymous(
         client.port, client.cluster
     );
     let finding = Finding::at(Code::KL719, client.address.slice(), message)
-            .with_severity(Severity::Warning)
+            .severity(Severity::Warning)
             .label("does not log in here")
             .related_text(&listener.port, "a listener without authentication")
             .related_text(kind, "applies to all listeners")

@@ -1,0 +1,5 @@
+include .env
+export
+
+start:
+	docker compose up --detach

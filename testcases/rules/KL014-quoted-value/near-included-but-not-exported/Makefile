@@ -1,0 +1,4 @@
+include .env
+
+start:
+	docker compose up --detach
