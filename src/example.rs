@@ -1,4 +1,4 @@
-//! The broken cluster that a newcomer sees first.
+//! The files of the broken example cluster, embedded in the binary.
 
 /// The files of `examples/three-hosts`.
 pub(crate) const THREE_HOSTS: [(&str, &str); 4] = [

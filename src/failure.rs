@@ -1,4 +1,4 @@
-//! What keeps a command from giving an answer.
+//! The error type of commands: why kraftlint could not produce a result.
 
 use std::fmt;
 

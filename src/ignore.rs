@@ -1,7 +1,7 @@
-//! Comments that ignore findings, as edits of the files.
+//! Builds the edits that insert comments to ignore findings.
 //!
-//! Where a comment can go depends on everything around it (a block scalar, a continued line). So each is tried in memory first, and
-//! counts only if its findings disappear and nothing else changes.
+//! Where a comment can go depends on the syntax around it, such as a block scalar or a continued line. So each comment is tried in
+//! memory first, and is only used if its findings disappear and nothing else changes.
 
 use std::collections::BTreeMap;
 

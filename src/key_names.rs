@@ -1,4 +1,4 @@
-//! The names by which users ask for a key of Kafka: its own, or that of a variable.
+//! Resolves the name by which a user asks for a Kafka setting: the key itself, or an image's environment variable for it.
 
 use crate::output::key;
 use engine::image::{Family, of_family, style};

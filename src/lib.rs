@@ -2,7 +2,7 @@
 //! reports which node would fail to start, which could not join the cluster, what would lose data, and which
 //! settings do not do what they say.
 //!
-//! [`lint`] is the whole program. It reads through a [`source::Files`], the disk or a map in memory, and never fails: invalid input
+//! [`lint`] runs all checks. It reads through a [`source::Files`], the disk or a map in memory, and never fails: invalid input
 //! leads to findings. [`output`] writes its report in any format.
 //!
 //! | start with | for |
@@ -15,7 +15,7 @@
 //! | [`pages`] | the explanation of each rule |
 //! | [`cli`] | the whole command line |
 //!
-//! The other modules are the parts that kraftlint is made of. They keep working, but new programs should not start with them.
+//! The other modules expose kraftlint's internals. They remain supported, but new programs should prefer the modules above.
 //!
 //! ```
 #![doc = include_str!("../examples/library.rs")]
@@ -55,5 +55,5 @@ pub use library::{
     settings, source, text, yaml,
 };
 
-/// With the commit, if the build knows it.
+/// kraftlint's version, with the commit if the build knows it.
 const VERSION: &str = env!("KRAFTLINT_LONG_VERSION");

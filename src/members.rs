@@ -1,4 +1,4 @@
-//! The cluster to which a finding belongs, also if its rule does not name one.
+//! Finds the cluster to which a finding belongs, even if its rule does not name one.
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;

@@ -1,7 +1,7 @@
-//! What people call their nodes and clusters: `node2` for `prod/node2/kafka`, and a file or folder for a cluster.
+//! Short names of nodes and clusters, for output that people read: `node2` for `prod/node2/kafka`, and a file or folder for a cluster.
 //!
-//! The names in a report are unique in a whole run, and options, settings and fingerprints use them. A short name is only unique in its
-//! cluster, so a text about several clusters keeps the long ones.
+//! The long names in a report are unique in a whole run, and options, settings and fingerprints use them. A short name is only unique
+//! in its cluster, so a text about several clusters keeps the long names.
 
 use std::cell::OnceCell;
 

@@ -1,4 +1,4 @@
-//! Where the paths that the user gives really are: the working directory, and the git work tree.
+//! Locates the paths that the user gives: their real location, the working directory, and the git work tree around them.
 
 use std::path::{Path, PathBuf};
 

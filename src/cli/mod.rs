@@ -1,7 +1,7 @@
 //! The command line: arguments in, exit code out. Only this module writes output and looks at the terminal.
 //!
 //! Exit codes: 0 nothing at or above `--fail-on`; 1 findings; 2 could not check; 3 no Kafka configuration found. An error is one line
-//! on standard error. It does not judge configurations: [`engine::lint`] does.
+//! on standard error. This module does not check configurations: [`engine::lint`] does.
 
 pub(crate) mod add_ignore;
 mod args;

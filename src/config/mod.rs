@@ -1,5 +1,5 @@
-//! `kraftlint.toml`: found, read and checked. Its paths are relative to the file; here they become relative to the working
-//! directory. Every error names the file and line.
+//! Finds, reads and validates `kraftlint.toml`. Paths in that file are relative to the file, and are converted here to be relative to
+//! the working directory. Every error names the file and line.
 
 mod extend;
 pub(crate) mod find;

@@ -1,4 +1,4 @@
-//! Fixes: what the files contain afterwards, and how they differ. It does not write anything: `cli` does.
+//! Applies fixes in memory and shows the differences. This module writes no file: `cli` does.
 //!
 //! [`plan()`] chooses the fixes of a report that fit together, [`apply`] gives the new bytes of one file, and [`diff`]
 //! compares them with the old ones.

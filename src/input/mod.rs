@@ -1,4 +1,5 @@
-//! What a run reads, and with which settings. The command line, the language server and the playground all check through it.
+//! Decides which files a run reads, and with which settings. The command line, the language server and the playground all run their
+//! checks through this module.
 
 pub(crate) mod baseline;
 mod earlier;

@@ -1,7 +1,7 @@
-//! The one place that builds the commands that kraftlint prints for itself.
+//! Builds every `kraftlint …` command that kraftlint suggests in its output.
 //!
-//! Each works when it is pasted in the same folder: it has those paths and options of this run that it needs, quoted for `sh`,
-//! and no secret.
+//! Each command works when it is pasted in the same folder: it repeats the paths and options of this run that it needs, is quoted for
+//! `sh`, and contains no secret.
 
 pub(crate) mod helps;
 mod variables;

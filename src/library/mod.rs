@@ -1,4 +1,4 @@
-//! The border of the library: what other programs get from the inner packages, item by item.
+//! The public API of the library: the items of the inner packages that other programs may use, listed one by one.
 //!
 //! There are no globs and no whole modules here, so that nothing becomes public by accident. Our own code imports
 //! from the inner packages.

@@ -1,10 +1,10 @@
-//! From a [`Report`] to bytes for people and machines, one format a file.
+//! Writes a [`Report`] for people and for programs, with one module for each format.
 //!
-//! [`write()`] writes the findings in a [`Format`], and [`Options`] say how. The modules have the texts of the other commands.
+//! [`write()`] writes the findings in a [`Format`], as [`Options`] specify. The submodules also have the output of the other commands.
 //!
-//! Nothing is judged here and nothing is read from the disk. Every text that stems from the input passes
-//! [`plain`], every output as a whole [`text::tame`]. Findings hold no secrets; those in source lines are masked here. Only
-//! `full` names the library that draws.
+//! Nothing is checked here, and nothing is read from the disk. Every string from the input passes through [`plain`], and every output
+//! as a whole through [`text::tame`]. Findings contain no secrets; the secrets in source lines are masked here. Only `full` uses
+//! miette, the library that draws source snippets.
 
 mod changes;
 mod checkstyle;

@@ -5,7 +5,7 @@
 //! 1. `nodes` compares both revisions of each node: its `settings`, its `container`, then all other `inputs`.
 //!    `meaning` tells which of the differences are understood.
 //! 2. `findings` picks out what the rules have found for the cluster.
-//! 3. `rollout` has the steps tried in the model, and gives the verdict with its `notes`.
+//! 3. `rollout` simulates the steps in the model, and gives the verdict with its `notes`.
 
 mod container;
 mod deployers;

@@ -1,4 +1,5 @@
-//! What the page in `docs/playground` asks the engine. `protocol.ts` there has the types of the answers, which are JSON.
+//! The WebAssembly API that the page in `docs/playground` calls. The responses are JSON, and `protocol.ts` in that folder has their
+//! types.
 
 #![expect(unreachable_pub, reason = "wasm-bindgen only exports public functions")]
 

@@ -1,4 +1,4 @@
-//! The model, and the function that loads it.
+//! Re-exports the types of the model, and provides [`load()`], which builds the model from files and settings.
 
 use crate::declared::Declared;
 use checks::nested;

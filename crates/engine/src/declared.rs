@@ -1,4 +1,5 @@
-//! The clusters, projects and releases of all settings files of a run. Each counts for the paths that it names, wherever they are.
+//! Collects the clusters, projects and releases that all `kraftlint.toml` files of a run declare. Each declaration applies to the paths
+//! that it names, even outside the folder of its file.
 
 use std::cmp::Reverse;
 

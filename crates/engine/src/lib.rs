@@ -1,6 +1,7 @@
-//! `lint`: loads the files, checks the model, and tries the fixes.
+//! The entry point [`lint`], which loads the files, checks the model, and tries the proposed fixes in memory.
 //!
-//! This package also has the paths under which the other ones were released. Other programs start with the package `kraftlint`.
+//! This package also re-exports the inner packages under their released paths. Programs that use kraftlint as a library should depend
+//! on the package `kraftlint` instead.
 
 pub mod cluster;
 mod declared;
@@ -18,20 +19,20 @@ use report::Report;
 use rules::{Health, Revision};
 use settings::{Settings, Survey, with_plain_starts, with_surveyor};
 
-/// Reads everything below `roots` (paths as the user gave them). Gives the report, and the model behind it for
-/// questions that the report does not answer. Never fails or panics: invalid input leads to findings.
+/// Checks everything below `roots` (paths as the user gave them). Returns the report, and the model for questions that the report does
+/// not answer. Never fails or panics: invalid input leads to findings.
 pub fn lint(files: &dyn Files, roots: &[String], settings: &Settings) -> (Report, Model) {
     let (report, model, _) = lint_for_fixes(files, roots, settings);
     (report, model)
 }
 
-/// The same, with what it takes to tell whether a fix makes things worse.
+/// Like [`lint`], but also returns the [`Health`] of the nodes, which is needed to tell whether a fix makes things worse.
 pub fn lint_for_fixes(files: &dyn Files, roots: &[String], settings: &Settings) -> (Report, Model, Health) {
     let Revision { report, model, health, .. } = lint_since(None, files, roots, settings);
     (report, model, health)
 }
 
-/// The same, also with what the step from an [`earlier`] revision does to the clusters that run.
+/// Like [`lint_for_fixes`], but also reports what the change from an [`earlier`] revision does to the running clusters.
 pub fn lint_since(
     before: Option<&Revision>,
     files: &dyn Files,
@@ -47,7 +48,9 @@ pub fn lint_since(
     };
     let mut settings = Settings { is_compared: before.is_some(), ..settings.clone() };
     let mut now = examine(&settings);
-    // A stage that is only assumed would be noise, unless it has a fault of its own. In a comparison, the caller decides for both revisions.
+    // Every known `docker compose` command overrides some values in `.env` or defaults, but someone may still use them. So also check
+    // the project with those values, and keep that result only if it has a problem of its own; otherwise it would be noise. In a
+    // comparison, the caller decides this for both revisions.
     if before.is_none() && Stages::of(&now.model).replaced_values == ReplacedValues::ProbablyUsed {
         let wider = with_plain_starts(&settings);
         let revision = examine(&wider);
@@ -56,23 +59,23 @@ pub fn lint_since(
         }
     }
 
-    // The trials of the fixes print nothing.
+    // The trial runs for fixes print nothing, so they need no survey of the clusters outside the checked paths.
     let settings = &with_surveyor(&settings, None);
     let run = fixes::ReportInput { before, files, roots, settings };
     fixes::review(&mut now.report, &now.model, &now.health, &run);
     now
 }
 
-/// Reads the clusters around those of a run, so that its fixes can spare them.
+/// Loads the clusters around the checked paths, so that a fix can avoid the lines that those clusters depend on.
 pub fn survey(files: &dyn Files, roots: &[String], settings: &Settings) -> Survey {
     rules::survey(cluster::load(files, roots, settings), settings)
 }
 
-/// Reads a revision that is only there to be compared with. Its fixes are not tried.
+/// Loads and checks the old revision of a comparison. Its fixes are not tried.
 pub fn earlier(files: &dyn Files, roots: &[String], settings: &Settings) -> Revision {
     let settings = &Settings { is_compared: true, ..settings.clone() };
     let mut then = rules::examine_since(None, cluster::load(files, roots, settings), settings);
-    // A run without findings does not mark them, but old values are printed.
+    // A run without findings does not mark its secrets, but a comparison prints values of the old revision.
     rules::hide_passed_secrets(&then.model, &mut then.report.sources);
     then
 }

@@ -1,6 +1,6 @@
-//! For which hosts a certificate is valid.
+//! Decides which host names a TLS certificate is valid for.
 //!
-//! Follows RFC 2818 as Java's `HostnameChecker` does, whose messages these are.
+//! Follows RFC 2818 as Java's `HostnameChecker` does, and uses that class's error messages.
 
 use reading::source::path;
 use reading::text::Text;

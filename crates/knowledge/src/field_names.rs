@@ -1,4 +1,4 @@
-//! The names of the fields in the parts of an object that matter for Kafka, to recognise a misspelt one.
+//! The field names in those parts of Kubernetes and Strimzi objects that matter for Kafka, used to recognise a misspelt field.
 //!
 //! Sources: the models of Kubernetes' client for Python 37, and Strimzi's CRDs.
 

@@ -1,4 +1,4 @@
-//! What holds for the values of any Helm chart.
+//! Recognises misspelt keys in the values of any Helm chart.
 
 /// Is the key `written` a typo for `known`? Short keys are often alike, so they must be closer.
 pub fn is_typo(written: &str, known: &str) -> bool {

@@ -1,4 +1,4 @@
-//! Java releases in the names of packages and folders: `openjdk-11-jre`, `/usr/lib/jvm/java-11-openjdk`.
+//! Recognises the Java release in the name of a package or folder: `openjdk-11-jre`, `/usr/lib/jvm/java-11-openjdk`.
 
 use reading::sort::Order as _;
 use std::ops::Range;

@@ -1,4 +1,4 @@
-//! What Kubernetes and Strimzi do on their own.
+//! Built-in behaviour of Kubernetes and Strimzi: the labels that pods get, how Secrets are encoded, and which settings Strimzi drops.
 
 use crate::kafka::base64;
 use crate::kafka::version::VersionSet;

@@ -1,4 +1,6 @@
-//! What Kafka, its images, the programs beside it, Kubernetes and the shell do. This package knows nothing about the user's setup.
+//! Facts about third-party software: Kafka, its container images, the programs that run next to it, Kubernetes, Helm and the shell.
+//!
+//! This package knows nothing about the user's setup. The packages `load` and `checks` apply these facts to the user's files.
 
 pub mod bitnami_chart;
 pub mod certificate;

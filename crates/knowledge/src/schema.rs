@@ -1,4 +1,4 @@
-//! What Kubernetes demands of the fields that people most often get wrong.
+//! The schema of the Kubernetes and Strimzi fields that people most often get wrong: their types, required fields and allowed values.
 //!
 //! Sources: `types.go` of k8s.io/api, tried with kubectl 1.32, and the CRDs of Strimzi 0.51 and 1.2.
 

@@ -1,4 +1,4 @@
-//! Which keys have a secret as their value, and which values only refer to one.
+//! Decides which keys have a secret as their value, and which values only refer to a secret.
 
 /// Anything longer is not a key.
 pub const LONGEST_KEY: usize = 160;

@@ -1,4 +1,4 @@
-//! Tells a typo from another word.
+//! Decides whether a word is a typo of a known word, or a different word.
 
 /// Are two texts the same but for at most two letters that are missing, extra, wrong or swapped?
 pub fn is_near(a: &str, b: &str) -> bool {

@@ -1,4 +1,4 @@
-//! The releases of Strimzi.
+//! The releases of the Strimzi operator, and the Kafka releases that each one supports.
 //!
 //! Source: `kafka-versions.yaml` and `CHANGELOG.md` at each tag of strimzi/strimzi-kafka-operator.
 

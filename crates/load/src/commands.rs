@@ -1,6 +1,6 @@
-//! Makes the [list of commands](model::commands).
+//! Builds the [list of commands](model::commands) in scripts, pipelines and containers.
 //!
-//! Earlier stages get the same parsed steps from `reader.routines` and `reader.scripts_with`.
+//! Earlier phases get the same parsed commands from `reader.routines` and `reader.scripts_with`.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! What the user can say about loading.
+//! The options that affect loading, from the command line and from `kraftlint.toml`.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
-//! Lets the model say what the caller knows about its files: that they are excerpts, or only some of a folder.
+//! Marks what is unknown because the input is incomplete: the caller has said that a file is an excerpt, or that only some files of a
+//! folder are given.
 
 use crate::shared::prelude::*;
 use model::Aspect;

@@ -1,4 +1,4 @@
-//! The stages of loading, and why they run in this order.
+//! Runs the phases of loading, and explains their order.
 
 use crate::options::Options;
 use crate::platform::{self, Platforms, kubernetes};
@@ -20,7 +20,8 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     let files = &discover::reports::WithoutReports(files);
     let mut loaded = load_view(View::Both, files, roots, options);
 
-    // Where saved and other files say different things, one model can only have one of them.
+    // A model has one value for each setting. If files saved from running nodes may disagree with the other files, each side gets a
+    // model of its own, so that neither hides a problem in the other.
     let finished = Finished::of(&loaded.model);
     let views = [(View::Source, !finished.files.is_empty()), (View::Saved, !finished.differences.is_empty())];
     for (view, is_needed) in views {
@@ -31,13 +32,14 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     loaded
 }
 
+/// Runs all phases once. `view` says whether the files saved from running nodes fill gaps, win, or are left out.
 fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loaded {
     let normalised: Vec<String> = roots.iter().map(|root| path::normalise(root)).collect();
     let deployed = Filtered::new(files, |file| discover::why_foreign(file, &normalised).is_none());
     let mut reader = Reader::new(&deployed, *options, Names::new(&normalised));
     let mut found = discover::files(&mut reader, files, &normalised);
     let mut saved_nodes = Homes::take(&mut reader, &mut found, view);
-    // Samples and backups go first, so that no stage takes them for evidence.
+    // Samples and backups are removed first, so that no later phase treats them as evidence.
     let mut selected = select::files(&mut reader, &mut found);
     let Platforms { mut model, manifests, mut other_files, templates, unused_inventories } =
         platform::read(&mut reader, &found.files);
@@ -64,14 +66,14 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
         &manifests.objects,
         std::mem::take(&mut containers.formats),
     );
-    // An image only counts on its own if no node is near it.
+    // A Dockerfile that nothing builds is only checked on its own if no node is near it.
     let first_image = platform::add_lone_images(&mut reader, &mut model, &found.dockerfiles);
     container::read(&mut reader, &mut model, first_image);
     partial_input::mark_programs(&reader, &mut model);
     selected.add_doubts(&reader.sources, &mut model);
     saved_nodes.apply(&mut reader, &mut model, view);
 
-    // All nodes are there now. Their final settings hint at their releases, and give them their names.
+    // All nodes exist now. Their final settings are evidence for their Kafka releases, and determine their host names.
     model.nodes.iter_mut().for_each(Node::mark_provided_unknown);
     release::weigh(&reader, &mut model);
     model.neighbours.extend(application::find_inline(&model, &containers.unknown));
@@ -82,7 +84,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     // An application is recognised by an address that leads to a node.
     application::read(&mut reader, &mut model, &containers.unknown);
 
-    // What is missing or unread is known once every other stage has had its turn.
+    // What is missing or unread is only known once all phases that read deployments have run.
     model.paths = referenced_paths::find(&mut reader, &model);
     partial_input::forget_missing_files(&reader, &mut model);
     model.scripts.downloads = release::downloads(&reader, &model);
@@ -115,11 +117,11 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     unknown_variables::add_unknown_variables(&reader.sources, &mut model);
     if options.is_for_plan {
         platform::base_images::collect(&mut reader, &mut model, &found.files);
-        // No rule reads the inputs, and no file that is only among them becomes a source.
+        // No rule reads the inputs, so files that only this phase opens are not added to the sources.
         node_inputs::collect(&reader, &mut model, &manifests.objects, &found.files);
     }
 
-    // Other files may have referred to them by now.
+    // Files that git ignores are reported late, because another file may have referred to them by now.
     overlooked_nodes::gitignored::report(&mut reader, &found.gitignored);
     model.problems = std::mem::take(&mut reader.log.problems);
     let mut places = HashSet::default();
@@ -141,7 +143,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
         Inferred::of(&model).contradictions.iter().map(|one| one.of_copy.span().file).collect();
     reader.log.comments.retain(|comment| is_checked(comment.file) || with_warning.contains(&comment.file));
 
-    // Doubts come last, so that they decide nothing else.
+    // Doubts come last, so that they cannot change how a file is read.
     commands::add(&reader, &mut model);
     partial_input::add_doubts(&reader, &mut model);
     doubts::add(&mut reader, &mut model, &clusters, &manifests.objects);
@@ -150,7 +152,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
 
     model.deletions = discover::deletions::read(files, &normalised);
 
-    // A state may be old, so it has no say in how the files are read.
+    // A saved state may be out of date, so it must not affect how the files are read.
     let mut loaded =
         Loaded { sources: reader.sources, notes, comments: reader.log.comments, model, clusters };
     saved_state::add(&mut loaded, options.states, reader.names.of_root(), options.earlier);

@@ -1,4 +1,4 @@
-//! What is at the paths that deployments refer to. If files are missing, is there a sign that they are missing on purpose?
+//! Looks at the paths that deployments mount or include: which files exist, and whether a missing file seems to be missing on purpose.
 
 use crate::shared::examples::example_of;
 use crate::shared::prelude::*;

@@ -1,4 +1,5 @@
-//! Finds which variable of Compose leaves a node's id, cluster id or controllers unknown, so that nodes can be compared all the same.
+//! Records which unknown Compose variable a node's id, cluster id or controller list comes from. Nodes that use the same variable can
+//! then be compared without its value.
 
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;

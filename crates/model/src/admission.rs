@@ -1,4 +1,5 @@
-//! Looks up what the API server makes of a deployment. The library would export a method of the model.
+//! Looks up how Kubernetes treats the objects of a deployment. The lookup is a free function, because a method of `Model` would become
+//! part of the library's API.
 
 pub use crate::kubernetes::admission::{Admission, BadValue, Fault, FixedObject, Updates};
 use crate::node::Node;

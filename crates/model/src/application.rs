@@ -1,4 +1,4 @@
-//! What the code and the build files of programs say.
+//! What the source code and build files of client applications show, such as their libraries and the Kafka features that they use.
 
 use knowledge::neighbour::library::{Library, Misplaced};
 use knowledge::script::Request;

@@ -1,4 +1,4 @@
-//! Who applies the manifests and charts, and to which namespace.
+//! Which commands and controllers apply the Kubernetes manifests and Helm charts, and to which namespaces.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! What the caller knows about its files, and their bytes do not show.
+//! What the caller knows about the input that the files themselves do not show, for example that a pasted file is only an excerpt.
 
 use crate::doubts::Doubt;
 use crate::witness::Evidence;

@@ -1,4 +1,4 @@
-//! The same nodes and clusters in two revisions of the files. It does not judge a change.
+//! Matches the nodes and clusters of two revisions of the files. The rules decide whether a change is a problem.
 
 use std::collections::BTreeMap;
 

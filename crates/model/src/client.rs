@@ -1,4 +1,4 @@
-//! Clients, tools and topics.
+//! Kafka clients, calls of Kafka's command-line tools, and topics.
 
 use std::sync::Arc;
 

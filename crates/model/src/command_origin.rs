@@ -1,4 +1,4 @@
-//! Where a command is written.
+//! The kind of file that a command is written in.
 
 use reading::source::is_makefile;
 

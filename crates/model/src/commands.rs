@@ -1,4 +1,5 @@
-//! The one list of commands. Whoever asks whether some command does a thing reads it, so a pipeline counts like a script.
+//! All commands in scripts, pipelines and containers. Code that asks whether any command does something uses this list, so that a
+//! pipeline is treated like a script.
 
 pub use crate::command_origin::Origin;
 use crate::inferred::Inferred;

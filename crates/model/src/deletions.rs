@@ -1,4 +1,4 @@
-//! The deletions that users have accepted. What is deleted leaves no line for a comment, so a file lists it.
+//! The deletions that the user has accepted. Something that was deleted has no line for an ignore comment, so a separate file lists it.
 
 use reading::source::path;
 

@@ -1,4 +1,4 @@
-//! Who deploys a node, and where.
+//! Looks up which controller applies the manifests of a node, and to which namespace.
 
 use crate::applied::{Applied, Placed, Target};
 use crate::node::Node;

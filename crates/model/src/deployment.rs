@@ -1,4 +1,4 @@
-//! What runs where, in the same form for every platform.
+//! Deployments and their processes: what runs where, in the same form for every platform.
 
 use std::fmt;
 use std::sync::{Arc, LazyLock, OnceLock};

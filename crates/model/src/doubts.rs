@@ -1,4 +1,5 @@
-//! The one record of why the files may not show what runs. Findings and answers are weighed against it.
+//! *Doubts*: the reasons why what runs may differ from the files. All doubts of a run are recorded here. A doubt can drop or lower a
+//! finding, or make the result of one of the six checks "not known".
 
 use std::sync::OnceLock;
 

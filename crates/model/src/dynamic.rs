@@ -1,10 +1,10 @@
-//! The settings of brokers that commands store in a running cluster.
+//! Dynamic broker settings, which commands store in a running cluster.
 
 use crate::tables::Model;
 use knowledge::script::{DynamicSetting, dynamic_settings};
 
 impl Model {
-    /// Those of all scripts and containers.
+    /// The dynamic broker settings that the commands of all scripts and containers set.
     #[doc(hidden)]
     pub fn dynamic_settings(&self) -> &[DynamicSetting] {
         self.dynamic_settings.get_or_init(|| {

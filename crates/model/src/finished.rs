@@ -1,4 +1,5 @@
-//! The finished files of running nodes, which the user has saved in place of what could not be read.
+//! What the files that the user has saved from running nodes (`kraftlint-nodes/`) add to the model. They replace what kraftlint could
+//! not read. Such a file is *finished*: it has the final settings, with no template or variable left.
 
 use std::collections::BTreeMap;
 

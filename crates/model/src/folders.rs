@@ -1,4 +1,4 @@
-//! The usual layout of folders: which files belong together.
+//! Decides from the folder layout which nodes a file may concern.
 
 use crate::node::Node;
 use crate::table::NodeRef;
@@ -8,8 +8,10 @@ use reading::hash::HashMap;
 use reading::source::path;
 
 impl Model {
-    /// The nearest folder above a file that has nodes, in it or below. The file says nothing about the nodes of other folders: a repository
-    /// may have many examples side by side. A folder for scripts serves those beside it, even if one of them starts a node.
+    /// The *setup* of a file: the nearest folder above it that contains nodes, directly or in a subfolder.
+    ///
+    /// The file says nothing about the nodes of other folders, because a repository may have many examples side by side. A folder for
+    /// scripts is skipped, even if one of its scripts starts a node: the scripts also apply to the folders next to it.
     pub fn setup<'f>(&self, file: &'f str) -> &'f str {
         setup(file, |folder| self.setups().contains_key(folder))
     }

@@ -1,4 +1,4 @@
-//! What only programs for earlier releases need.
+//! Former names and methods, kept for programs that were written for an earlier release of the library.
 
 use crate::{AdvertisedListener, BootstrapRef, DeploymentRef, Model, Node, Pod, Process, ProcessRef, Tool};
 use knowledge::image::dockerfile::Built;

@@ -1,4 +1,5 @@
-//! Ansible runs a handler whenever its task changes something, even if that is only a comment in a file.
+//! What Ansible's tasks leave on a host, and which restarts they trigger. Ansible runs a handler whenever its task changes something,
+//! even if that is only a comment in a file.
 
 use reading::source::Span;
 use reading::text::Text;

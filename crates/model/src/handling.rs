@@ -1,4 +1,4 @@
-//! What happens to a node when its files are applied, apart from getting its settings.
+//! The side effects of deploying or starting a node, such as a paused rollout or a command that deletes its data.
 
 use std::collections::{BTreeMap, BTreeSet};
 

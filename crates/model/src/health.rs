@@ -1,4 +1,4 @@
-//! How a platform finds out that a process works, in one form for health checks and for the probes of pods.
+//! Health checks of containers and probes of pods, in one common form.
 
 use crate::kubernetes::pod::Pod;
 use crate::probe::{Action, Probe};

@@ -1,5 +1,5 @@
-//! The paths that decide which settings file counts for a part of the model. A shared base may be above the folder that uses it, so
-//! there are several.
+//! The *homes* of a file, process or node: the paths that decide which `kraftlint.toml` applies to it. There may be several, because a
+//! shared base file may be above the folder that uses it.
 
 use crate::{Node, Process};
 use reading::source::{FileId, Sources};

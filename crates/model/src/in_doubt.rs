@@ -1,4 +1,4 @@
-//! The doubts that concern one thing.
+//! Looks up the doubts about one node, client, process, deployment or path.
 
 use std::sync::Arc;
 
@@ -98,8 +98,8 @@ impl Model {
         all.filter(move |doubt| doubt.about == about && may_be(doubt.workload.as_deref(), workload.flatten()))
     }
 
-    /// Is there a doubt about this path, or about a folder above it? The folder in which a command starts is unknown, so the last part of
-    /// its path decides.
+    /// Whether there is a doubt about this path, or about a folder above it. The working directory of a command is unknown, so only the
+    /// last component of the path in the doubt is compared.
     pub fn is_path_in_doubt(&self, of: impl Deployed, about: Aspect, file: &str) -> bool {
         let reaches =
             |subject: &str| file.split('/').any(|part| script::fits(path::file_name(subject), part));
@@ -107,7 +107,8 @@ impl Model {
             .any(|doubt| doubt.about == About::Aspect(about) && doubt.subject.as_deref().is_none_or(reaches))
     }
 
-    /// May this subject differ from the files? With `None`: may any?
+    /// Whether this aspect of `of` may differ from the files. `subject` limits the question to one key, name, port or path; with
+    /// `None`, any doubt about the aspect applies.
     pub fn is_in_doubt<'s>(
         &self,
         of: impl Deployed,

@@ -1,4 +1,4 @@
-//! What loading takes to be likely, where the files leave it open. No error may rest on it.
+//! Facts that the loader inferred where the files leave them open. No error may depend on such a guess.
 
 use std::sync::Arc;
 
@@ -19,120 +19,122 @@ use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Span};
 use reading::text::Text;
 
-/// All of it.
+/// Facts that the loader inferred from the files but could not prove. Get them with [`Inferred::of`].
 #[derive(Debug, Default)]
 pub struct Inferred {
-    /// The files that have the settings of a server, but are not nodes.
+    /// The files with server settings that are not checked as nodes, such as samples and backups.
     pub set_aside: Vec<SetAside>,
-    /// Where copies among them differ from their containers.
+    /// The values in which an unused copy of a container's settings differs from that container.
     pub contradictions: Vec<Contradiction>,
-    /// The places with roles or voters that are in no node, and that nothing else reports.
+    /// The lines that set roles or voters, but are part of no node, and that nothing else reports.
     pub overlooked: Vec<Overlooked>,
-    /// See [`crate::commands`].
+    /// The parsed commands of scripts and pipelines, each with its origin. Read them through [`crate::commands`].
     pub commands: Vec<(Origin, Arc<Script>)>,
-    /// Those of pipelines that start a Compose project.
+    /// The `docker compose up` commands found in CI pipelines.
     pub starts_in_jobs: Vec<Start>,
-    /// For each project that is deployed to Docker Swarm, the first command that does so.
+    /// The first `docker stack deploy` of each project that is deployed to Docker Swarm.
     pub stacks: HashMap<DeploymentRef, crate::launch::StackDeploy>,
-    /// What findings and answers may rest on.
+    /// The reasons why what runs may differ from the files. They make findings and the results of the six checks less certain.
     pub doubts: Doubts,
-    /// The nodes whose files are named like a copy and repeat a node, but seem to be meant for another one.
+    /// The nodes whose files are named like a copy and repeat another node, but seem to be meant for a node of their own.
     pub copies: HashSet<NodeRef>,
-    /// The nodes that are only in their cluster by a guess, each with the first node of those that joined together with it.
-    /// See [`crate::guessed_joins`].
+    /// The nodes that are only in their cluster by a guess, each mapped to the first node of the group that joined with it. See
+    /// [`crate::guessed_joins`].
     pub joined_by_guess: HashMap<NodeRef, NodeRef>,
-    /// The nodes outside containers that have a JAAS file for a server in their setup.
+    /// The nodes outside containers whose setup contains a JAAS file with a `KafkaServer` section.
     pub beside_jaas_file: HashSet<NodeRef>,
-    /// For a file that several containers mount and start in an unknown way: the voters that have their names.
+    /// For a controller whose file several containers mount and start in an unknown way: the ids of the voters that are named like
+    /// those containers.
     pub mounted_by_voters: HashMap<NodeRef, Vec<i32>>,
-    /// The templates that number the hosts of one group twice.
+    /// The nodes whose template numbers the hosts of one group twice: for the node ids and for the voters.
     pub numberings: HashMap<NodeRef, Numbering>,
-    /// The files that tests only read: nothing starts or applies them.
+    /// Test fixtures: files that nothing starts or applies.
     pub test_data: HashSet<FileId>,
-    /// The containers whose `build` is that of a script, of another service or of `[images]`.
+    /// The containers whose `build` comes from a script, from another service or from `[images]` in `kraftlint.toml`.
     pub built_elsewhere: HashSet<crate::ProcessRef>,
-    /// The images that a node's own one is built from, if they are built here too. Only collected for a plan.
+    /// The base images of each node's image, if they are also built from these files. Only collected for a plan.
     pub base_images: HashMap<NodeRef, Vec<(Text, Build)>>,
-    /// The ways in which compose files are started.
+    /// The different ways in which the Compose files are started.
     pub stages: crate::stage::Stages,
-    /// What the commands of each Compose project do to its disks.
+    /// How scripts, units and pipelines start each Compose project, and what their commands do to its disks.
     pub launches: HashMap<DeploymentRef, Launch>,
-    /// What each is called where it runs.
+    /// The name under which each Compose project runs.
     pub project_names: HashMap<DeploymentRef, ProjectName>,
-    /// The name with which a chart was rendered if the files have none, by the folder of its deployment.
+    /// The Helm release name with which a chart was rendered if the files give none, by the folder of its deployment.
     pub guessed_releases: HashMap<String, String>,
-    /// The property files of topics, by their cluster.
+    /// The property files with the settings of topics, by their cluster.
     pub topic_files: HashMap<Option<ClusterRef>, Vec<TopicFile>>,
-    /// The literal settings of templates and scripts, file by file.
+    /// The settings that templates and scripts contain as literal text, file by file.
     pub excerpts: Vec<Excerpt>,
-    /// The size limits that were only found by their names.
+    /// The message size limits that were only found by their names.
     pub size_limits: SizeLimits,
     /// Where an installer puts Kafka's tools, if that is not in `PATH`. The key is the folder of a host.
     pub tool_folders: HashMap<String, String>,
     /// The firewalls of the hosts of inventories, by machine.
     pub firewalls: HashMap<String, Vec<Firewall>>,
-    /// The folders of the hosts that stand for all hosts of a play, because no inventory lists those.
+    /// The folders of the hosts that represent all hosts of an Ansible play, because no inventory lists the real ones.
     pub unlisted_hosts: HashSet<String>,
-    /// What the tasks of Ansible leave on each host, by its folder. Only collected for a plan.
+    /// What Ansible's tasks leave on each host, by the folder of the host. Only collected for a plan.
     pub outcomes: HashMap<String, Vec<crate::handlers::Outcome>>,
-    /// Comments for kraftlint in files that were only searched. Another run may need those that seem unused.
+    /// `kraftlint:` comments in files that were only searched. One that seems unused may be needed by another run.
     pub other_comments: Vec<Span>,
+    /// What scripts probably do on the machine of each node.
     pub(crate) scripted: HashMap<NodeRef, Scripted>,
 }
 
-/// A value of the six checks that a container and an unused copy of its settings both write out, each in its own way.
+/// A setting of the six checks that has different values in a container and in an unused copy of its settings.
 #[derive(Debug)]
 pub struct Contradiction {
-    /// The key of Kafka.
+    /// The Kafka key.
     pub key: &'static str,
     /// The value in the copy.
     pub of_copy: Text,
-    /// That of the container.
+    /// The value in the container.
     pub of_container: Text,
     /// The container.
     pub container: crate::ProcessRef,
 }
 
-/// A sample or a backup.
+/// A file with server settings that is not checked as a node, such as a sample or a backup.
 #[derive(Debug)]
 pub struct SetAside {
-    /// Where it defines a node.
+    /// The span that would define the node.
     pub place: Span,
-    /// What it seems to be: `a copy of server.properties`.
+    /// What the file seems to be: `a copy of server.properties`.
     pub what: String,
-    /// Somebody may still run it, so a hint says that it was not checked.
+    /// Whether somebody may still run the file, in which case a hint says that it was not checked.
     pub is_guess: bool,
 }
 
-/// What may be a node, but was not checked as one.
+/// Settings that may define a node, but were not checked as one.
 #[derive(Debug)]
 pub struct Overlooked {
-    /// Its line with the roles, the voters or the format command, or the name of its container.
+    /// The line with the roles, the voters or the format command, or the name of the container.
     pub place: Span,
-    /// Why it gave no node.
+    /// Why the settings did not become a node.
     pub obstacle: Obstacle,
-    /// Its container, if it is one.
+    /// The container that has the settings, if any.
     pub process: Option<crate::ProcessRef>,
-    /// The hosts and ports of its voters, as far as they are written there.
+    /// The hosts and ports of the voters, as far as they are written there.
     pub voters: Vec<(String, u16)>,
 }
 
-/// What has kept settings from becoming a node.
+/// Why server settings did not become a node.
 #[derive(Debug)]
 pub enum Obstacle {
-    /// The command of their container starts no server.
+    /// The container's command starts no server.
     Command,
-    /// Its image is not known to make a server of them.
+    /// The container's image is not known to start a server with these settings.
     UnknownImage,
-    /// Its image has Kafka, but does not read them.
+    /// The container's image has Kafka, but does not read these settings.
     IgnoredByImage,
-    /// Their file was taken for this: `a copy of server.properties`.
+    /// The file was set aside, with this description: `a copy of server.properties`.
     SetAside(String),
-    /// No reader has followed them to a server.
+    /// No reader could trace the settings to a server.
     UnknownUse,
-    /// They are in a compose file that changes a service of another one, and no command shows which.
+    /// The settings are in a Compose file that overrides a service of another file, and no command shows which file.
     UnknownBase,
-    /// They are a format command in a script for Windows, which no reader follows.
+    /// The settings are a format command in a script for Windows, which kraftlint does not read.
     WindowsScript,
 }
 

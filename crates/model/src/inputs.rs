@@ -1,6 +1,7 @@
-//! Everything that reaches a node, as it is written, whether or not a rule understands it.
+//! Everything that reaches a node, such as variables, files and manifest fields, as it is written and whether or not a rule understands
+//! it.
 //!
-//! It is only collected for a plan, which compares it between two revisions.
+//! These inputs are only collected for a plan, which compares them between two revisions.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! The copies that a platform runs, and the ways to reach them.
+//! The running copies of a workload (containers or pods), and the names and addresses at which they can be reached.
 
 use std::sync::Arc;
 

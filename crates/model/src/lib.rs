@@ -1,6 +1,7 @@
-//! What the files define: deployments, nodes with their effective settings, clients, topics, and which of them belong together.
+//! The model of the user's setup: deployments, nodes with their effective settings, clients, topics, and the clusters that they form.
 //!
-//! This package has data and lookups. It opens no file and judges nothing.
+//! The package `load` builds a [`Model`], and the package `checks` reads it. This package only has data and lookups: it opens no file
+//! and reports no findings. Start with [`Model`], [`Node`] and [`Cluster`].
 
 pub mod admission;
 mod application;

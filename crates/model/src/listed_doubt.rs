@@ -1,4 +1,4 @@
-//! A doubt as `show` and the library list it. It is made from the [record](crate::doubts).
+//! A doubt in the form in which `kraftlint show` and the library list it. It is derived from the [internal record](crate::doubts).
 
 use reading::source::Span;
 

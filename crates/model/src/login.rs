@@ -1,7 +1,7 @@
-//! Logins with user and password: which ones a listener accepts, and which one a node itself brings.
+//! Authentication with a user name and password: which credentials a listener accepts, and which a node presents to other nodes.
 //!
 //! Source: `JaasContext.loadServerContext`, `PlainServerCallbackHandler`, `ChannelBuilders` (3.0 … 4.4). For each mechanism of a
-//! listener, the setting of that listener and mechanism counts, or else the JAAS file of the JVM. With PLAIN, the users are options:
+//! listener, the setting for that listener and mechanism applies, or else the JAAS file of the JVM. With PLAIN, the users are options:
 //! `user_alice="…"`. With SCRAM they are in the cluster's metadata, which no file shows.
 
 use crate::node::Node;
@@ -110,7 +110,7 @@ impl Node {
         (plain && is_controllers).then_some("PLAINTEXT")
     }
 
-    /// The setting with which a listener requires clients to show a certificate. It must be one with SSL.
+    /// The setting that makes a listener require client certificates, if any. The listener must use SSL.
     pub fn requires_certificate(&self, listener: &str) -> Option<&Setting> {
         let own = format!("listener.name.{}.ssl.client.auth", listener.to_lowercase());
         let setting = self.settings.get(&own).or_else(|| self.settings.get("ssl.client.auth"))?;
@@ -123,7 +123,7 @@ impl Node {
         self.settings.get(&own).or_else(|| self.settings.get(ENABLED))
     }
 
-    /// Whether the listener (upper case) accepts a login. It must be one with SASL.
+    /// Whether the listener (upper case) accepts these credentials. The listener must use SASL.
     pub fn answer(&self, listener: &str, login: &Login<'_>) -> Answer<'_> {
         if self.may_have_more() {
             return Answer::Unknown;
@@ -158,7 +158,7 @@ impl Node {
         Answer::Refused(Refusal { why, place: module.place, key: module.key })
     }
 
-    /// The login module of a listener (upper case) for PLAIN, if it has no users. Then nobody can log in.
+    /// The PLAIN login module of a listener (upper case), if it defines no users, so that nobody can authenticate.
     pub fn module_without_users(&self, listener: &str) -> Option<Module<'_>> {
         let handler =
             format!("listener.name.{}.plain.sasl.server.callback.handler.class", listener.to_lowercase());
@@ -172,7 +172,7 @@ impl Node {
         })
     }
 
-    /// The user and password that the node brings to other nodes on a listener (upper case), if they are known.
+    /// The user and password that the node presents to other nodes on a listener (upper case), if they are known.
     pub fn own_login(&self, listener: &str, mechanism: &str) -> Option<OwnLogin<'_>> {
         let Module { entry, place, key } = self.module(listener, mechanism)?;
         let is_kafkas = entry.module == PLAIN_MODULE || entry.module.ends_with(".scram.ScramLoginModule");
@@ -187,7 +187,7 @@ impl Node {
             && self.settings.get(&key()).is_some_and(|setting| setting.value.slice().is_all_hole())
     }
 
-    /// What Bitnami's scripts write for PLAIN.
+    /// The PLAIN login module that Bitnami's scripts generate for a listener.
     fn bitnami_module<'n>(&'n self, listener: &str, setting: &'n Setting) -> Option<Module<'n>> {
         let is_controllers =
             |names: Slices<'_>| names.iter().any(|n| n.as_str().eq_ignore_ascii_case(listener));

@@ -1,4 +1,4 @@
-//! What the settings of a node say about its machine.
+//! What a node's settings show about the machine that it runs on: its address and its ports.
 
 use crate::node::Node;
 use crate::quorum;

@@ -1,7 +1,7 @@
-//! References to nodes and clients inside a text.
+//! References to nodes and clients inside a message.
 //!
-//! A rule writes `format!("{node} has no id")`, and only the output knows what to call that node. So while a thread is
-//! [`marking`], a node prints itself between marks. Everywhere else it prints its plain name.
+//! A rule writes `format!("{node} has no id")`, but only the output knows which short name that node gets. So while a thread is
+//! [`marking`], a node prints its name between markers, which the output replaces. Everywhere else it prints its plain name.
 
 use std::borrow::Cow;
 use std::cell::Cell;

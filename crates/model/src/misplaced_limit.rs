@@ -1,4 +1,4 @@
-//! A producer's size limit among the variables of a broker, where nothing reads it.
+//! A producer's size limit that is set in a broker's environment, where it has no effect.
 
 use crate::node::Node;
 use crate::tables::Model;

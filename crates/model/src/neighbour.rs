@@ -1,4 +1,4 @@
-//! The programs beside the brokers, each with all settings that reach it, whether they are variables, options or files.
+//! Known programs that run next to the brokers, each with all of its settings, whether these come from variables, options or files.
 
 use std::fmt;
 

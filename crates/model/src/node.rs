@@ -1,4 +1,4 @@
-//! A node: the settings that its Kafka reads, and where each of them came from.
+//! [`Node`]: one Kafka server, with the settings that it will read and the origin of each.
 
 use std::fmt;
 use std::sync::{Arc, OnceLock};
@@ -108,101 +108,103 @@ pub struct Meta {
     pub folder: String,
 }
 
-/// A broker, a controller or both; or a ZooKeeper-mode broker.
+/// One Kafka server with its effective settings, on any platform: a broker, a controller or both, or a broker in ZooKeeper mode.
+///
+/// Use [`Node::lookup`] to read a setting. It tells a key that is not set from one that may be set where kraftlint cannot see it.
 #[derive(Debug)]
 pub struct Node {
-    /// How others refer to it; set when it is added to the model.
+    /// The reference to this node in the model. `Model::add` sets it.
     pub at: NodeRef,
-    /// Unique in the run: `host1/kafka`.
+    /// The long name, which is unique in the run: `host1/kafka`.
     pub name: String,
-    /// The place that defines the node; findings about missing settings point here.
+    /// The span that defines the node. Findings about missing settings point here.
     pub anchor: Span,
-    /// The files that configure it.
+    /// The files that configure the node.
     pub files: Vec<FileId>,
-    /// The folder of the first of them.
+    /// The folder of the first file that configures the node.
     pub folder: String,
-    /// Its image, if it runs in one.
+    /// The container image, if the node runs in one.
     pub image: Image,
-    /// The place of an unknown image, whose variables are interpreted by their style.
+    /// The span of the image's name, if the image is unknown and its variables are interpreted by their naming convention.
     pub unknown_image: Option<Span>,
-    /// False for a container whose image is unknown: its files may have more settings.
+    /// False for a container whose image is unknown. Such an image may contain more settings.
     pub image_known: bool,
-    /// The releases it may run.
+    /// The Kafka releases that the node may run.
     pub versions: VersionSet,
-    /// The evidence for these releases, strongest first.
+    /// The evidence for the node's Kafka release, strongest first.
     pub evidence: Vec<Evidence>,
-    /// Project and service, if it is a service.
+    /// The container that runs the node, if any.
     pub process: Option<ProcessRef>,
-    /// Its place in the cluster, if an operator makes it.
+    /// The node's position in its cluster, if an operator creates the node.
     pub member: Option<Box<Member>>,
-    /// The machine for which a template was filled in to make it.
+    /// The machine for which a template was rendered to produce this node.
     pub host: Option<Arc<Host>>,
-    /// With a host: the name that the nodes of that template share.
+    /// For a node with a `host`: the name that all nodes of the same template share.
     pub template: Option<String>,
-    /// The name by which cp-ansible is told to call its host, if it also makes the voters.
+    /// The alias that cp-ansible is told to use for the node's host, if cp-ansible also generates the voters.
     #[doc(hidden)]
     pub alias: Option<Box<Text>>,
-    /// Its unit starts Kafka with another file than this node's.
+    /// Set if the node's systemd unit starts Kafka with another property file than the node's own.
     #[doc(hidden)]
     pub other_file: Option<Box<OtherFile>>,
-    /// If it is only incomplete because an installer adds settings: keys that are never among those.
+    /// If the node is only incomplete because an installer adds settings: the keys that the installer never adds.
     #[doc(hidden)]
     pub never_added: &'static [&'static str],
-    /// Its settings.
+    /// The settings that Kafka gets, each with its origin.
     pub settings: KafkaSettings,
-    /// Why there may be more settings.
+    /// Why the node may have more settings than the files show.
     pub incomplete: Option<Gap>,
-    /// The cluster ids for this node in particular.
+    /// The cluster ids that the files give to this node in particular.
     pub cluster_ids: Vec<ClusterId>,
     /// The settings that refer to a configuration provider, as they are written. In `settings`, the reference is a hole.
     pub provided: Vec<Setting>,
-    /// The commands that format its directories.
+    /// The `kafka-storage format` commands for the node's directories.
     pub formats: Vec<Format>,
-    /// The commands in scripts and systemd units that start it with its file.
+    /// The commands in scripts and systemd units that start Kafka with the node's property file.
     pub starts: Vec<ServerStart>,
-    /// The place that stands for Kafka's sample file, if some settings come from there.
+    /// The span that represents Kafka's sample file, if some settings come from that file.
     pub sample: Option<Span>,
-    /// `log.dirs` at the time of its only format command, if the same script starts it.
+    /// The value of `log.dirs` at the time of the node's only format command, if the same script also starts the node.
     pub formatted_dirs: Option<Box<Text>>,
-    /// A script writes its file, so only that script could tell the unknown values.
+    /// Whether a script writes the node's property file, so that only that script could tell the unknown values.
     pub is_written_by_script: bool,
-    /// What its image does if there is no cluster id.
+    /// What the node's image does if it gets no cluster id.
     pub missing_id: MissingId,
-    /// Its formatted directories.
+    /// The `meta.properties` of the node's formatted log directories.
     pub metas: Vec<Meta>,
     /// Log directories that are available next to formatted ones but have no `meta.properties`; written as in
     /// `log.dirs`.
     pub unformatted: Vec<String>,
-    /// What its image's entrypoint receives apart from settings; `None` if it does not run, or if something may
-    /// change that.
+    /// What the image's entrypoint receives apart from settings. `None` if the entrypoint does not run, or if something may change its
+    /// input.
     pub entry: Option<Box<Entry>>,
-    /// If a command starts it without an entrypoint: the variables of its container that Kafka's own scripts read, and that the command
-    /// leaves as they are.
+    /// If a command starts Kafka without the entrypoint: the container's variables that Kafka's own scripts read, and that the command
+    /// leaves unchanged.
     pub for_scripts: Vec<Variable>,
-    /// The JAAS file of its JVM, if its options name one that is available.
+    /// The JAAS file of the node's JVM, if the JVM options name one that is available.
     pub jaas: Option<Box<JaasFile>>,
-    /// In a template that all hosts of a group get as it is: the quorum, which lists that group.
+    /// If all hosts of a group get the node's template unchanged: the span of the quorum setting, which lists that group.
     #[doc(hidden)]
     pub quorum_of_group: Option<Span>,
-    /// The certificate in its key store, if that is a PEM file here.
+    /// The certificate in the node's key store, if that is a PEM file among the checked files.
     pub certificate: Option<Box<Certificate>>,
-    /// The contents of its Dockerfile, if Compose builds its image and the file is available.
+    /// The contents of the node's Dockerfile, if Compose builds the image and the file is available.
     pub built: Option<Box<Built>>,
-    /// The property files that its container gets from outside.
+    /// The property files that are mounted into the node's container.
     pub mounted_files: Vec<FileId>,
-    /// Its `server.properties`, if its container gets that from a part of another file.
+    /// The node's `server.properties`, if it is embedded in another file.
     pub inline_file: Option<Arc<Properties>>,
-    /// The invisible characters that were removed from its variables.
+    /// The invisible characters that were removed from the node's variables.
     pub invisible: Vec<Invisible>,
-    /// The `--volume` options of the `docker run` in whose container it runs, if a property file defines it.
+    /// For a node that a property file defines: the `--volume` options of the `docker run` in whose container it runs.
     pub run_volumes: Vec<Text>,
-    /// Its network stack.
+    /// The network stack that the node runs in.
     pub stack: Stack,
-    /// Answers that many rules need. Empty until the first rule asks, when the settings are complete.
+    /// A cache of parsed settings that many rules need. It is filled on first use, when the settings are complete.
     pub known: Known,
 }
 
-/// Answers that are computed once.
+/// A node's cache of values that are computed from its settings, and a few facts that the loader sets.
 #[derive(Debug, Default)]
 pub struct Known {
     id: OnceLock<Option<i32>>,
@@ -216,13 +218,14 @@ pub struct Known {
     of_quorum: OnceLock<Option<Box<[bool]>>>,
     is_plaintext: OnceLock<bool>,
     pub(crate) machine: OnceLock<Option<String>>,
-    /// Loading sets it. It is here because `Node` and `Image` were released without private fields.
+    /// The facts about the node's image, set by the loader. They are here because `Node` and `Image` were released without private
+    /// fields.
     image: Option<&'static Facts>,
-    /// Loading sets this, too; see `container_files`.
+    /// Whether the files show everything that the container gets; see `container_files`. Set by the loader.
     pub(crate) shows_all_files: bool,
-    /// And this: the user has changed the scripts of its image, but only in a known way.
+    /// Whether the user has changed the image's scripts, but only in a known way. Set by the loader.
     pub(crate) has_known_patch: bool,
-    /// And this: its command only runs the start script of the image if a test passes.
+    /// Whether the container's command only runs the image's start script if a test passes. Set by the loader.
     pub(crate) has_guard: bool,
 }
 
@@ -236,7 +239,7 @@ pub fn image_facts(node: &Node) -> &'static Facts {
     }
 }
 
-/// Drops the answers that were computed from the settings of a node. Call it when they change.
+/// Clears the values that were cached from the settings of a node. Call this whenever the settings change.
 pub fn forget_answers(node: &mut Node) {
     let Known { image, shows_all_files, has_known_patch, has_guard, .. } = node.known;
     node.known = Known { image, shows_all_files, has_known_patch, has_guard, ..Known::default() };
@@ -248,7 +251,7 @@ pub fn set_image_facts(node: &mut Node, facts: &'static Facts) {
     node.known.image = Some(facts);
 }
 
-/// Do the brokers use this listener of `node` for each other? If it is the only one, they have to.
+/// Whether `listener` is the inter-broker listener of `node`. If the choice is unknown, a node's only broker listener must be it.
 pub fn is_between_brokers(node: &Node, listener: &str) -> bool {
     match node.inter_broker() {
         Some(chosen) => chosen.name() == listener,
@@ -297,7 +300,7 @@ impl PartialEq for Node {
 
 impl Eq for Node {}
 
-/// Its name.
+/// Prints the node's name. In a finding, the output replaces it with the short name.
 impl fmt::Display for Node {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         Mention { name: &self.name, id: "" }.fmt(f)
@@ -352,7 +355,8 @@ impl Node {
         }
     }
 
-    /// Commands may have changed its file before the start: the settings that they concern are unknown, and there may be more.
+    /// Records that commands may edit the node's property file before Kafka starts: the settings that they affect become unknown, and
+    /// the node may have more settings.
     pub fn mark_edited_unknown(&mut self, doubt: &PossibleEdits<'_>) {
         let Some((span, why)) = doubt.reason() else { return };
         let own = || self.settings.iter().filter(|s| matches!(s.origin, Origin::File | Origin::Image));
@@ -367,7 +371,7 @@ impl Node {
         forget_answers(self);
     }
 
-    /// A config provider fills in `${file:…}` when Kafka starts, so these parts of its settings are unknown.
+    /// Makes references such as `${file:…}` in the settings unknown, because a config provider resolves them when Kafka starts.
     pub fn mark_provided_unknown(&mut self) {
         let Some(settings) = provider::with_holes(&self.settings) else { return };
         let is_changed = |own: &&Setting| {
@@ -377,7 +381,7 @@ impl Node {
         self.replace_settings(settings);
     }
 
-    /// Gives it other settings.
+    /// Replaces the node's settings, and clears the values that were cached from them.
     pub fn replace_settings(&mut self, settings: KafkaSettings) {
         self.settings = settings;
         forget_answers(self);
@@ -389,7 +393,7 @@ impl Node {
         self.settings.get(key).map_or_else(|| self.not_set(key), Lookup::Set)
     }
 
-    /// What is known about a key that its settings do not have.
+    /// What is known about a key that is not among the node's settings.
     fn not_set(&self, key: &str) -> Lookup<'_> {
         if self.incomplete.is_some() && !self.never_added.contains(&key) {
             return Lookup::Unknown(self.incomplete.as_ref());
@@ -400,18 +404,18 @@ impl Node {
         Lookup::default_of(Scope::Server, key, self.versions)
     }
 
-    /// May a key that is not in its settings be set all the same? An unknown image may bring any.
+    /// Whether a key that is not among the node's settings may still be set. An unknown image may set any key.
     pub(crate) fn may_have_more(&self) -> bool {
         self.incomplete.is_some() || self.unknown_image.is_some()
     }
 
-    /// Why there may be more settings, unless it is an installer that adds them.
+    /// Why the node may have more settings, unless the reason is that an installer adds them.
     #[doc(hidden)]
     pub fn owners_gap(&self) -> Option<&Gap> {
         if self.never_added.is_empty() { self.incomplete.as_ref() } else { None }
     }
 
-    /// True if there cannot be any unknown settings. Only then can kraftlint report a missing one.
+    /// True if the node cannot have any unknown settings. Only then can kraftlint report a missing setting.
     pub fn is_complete(&self) -> bool {
         if self.incomplete.is_some() || !self.image_known {
             return false;
@@ -434,7 +438,7 @@ impl Node {
         }
     }
 
-    /// The container's variable with this name, if it is set.
+    /// The name and value of the container's environment variable `name`, if it is set.
     pub fn variable(&self, name: &str) -> Option<(&Text, &Text)> {
         if let Some(setting) = self.settings.of_variable(name) {
             return Some((&setting.name, &setting.value));
@@ -453,7 +457,8 @@ impl Node {
         *self.known.id.get_or_init(|| self.id_setting()?.value.number())
     }
 
-    /// The cluster id that the files give it, if that is known. An image's default says nothing about where a node belongs.
+    /// The cluster id that the files give the node, if it is known. An image's default id is ignored, because it says nothing about
+    /// which cluster the node belongs to.
     pub fn written_cluster_id(&self) -> Option<&str> {
         self.cluster_ids.iter().find_map(|id| match &id.value {
             IdValue::Known(text) if id.source != IdSource::Image => text.known().map(str::trim),
@@ -487,18 +492,18 @@ impl Node {
         })
     }
 
-    /// True if it is certainly a controller.
+    /// True if the node is certainly a controller.
     pub fn is_controller(&self) -> bool {
         self.roles().is_some_and(|r| r.controller)
     }
 
-    /// True if it is certainly a broker.
+    /// True if the node certainly has the broker role.
     pub fn is_broker(&self) -> bool {
         self.roles().is_some_and(|r| r.broker)
     }
 
-    /// True for a broker in either mode. In ZooKeeper mode it has to list its advertised listeners: without that list, old releases have
-    /// other settings for its address.
+    /// True for a broker in KRaft or ZooKeeper mode. In ZooKeeper mode it must set `advertised.listeners`, because without that key,
+    /// old releases take the address from other settings.
     pub fn serves_clients(&self) -> bool {
         self.is_broker()
             || !self.is_kraft()
@@ -552,7 +557,7 @@ impl Node {
         Some((setting, Slices::new(&setting.value, self.known.controller_names.get_or_init(read))))
     }
 
-    /// What the first run of its playbook makes of a cluster id that is otherwise unknown.
+    /// The cluster id that the first run of the node's Ansible playbook produces, if the id is otherwise unknown.
     #[doc(hidden)]
     pub fn first_id(&self) -> Option<&crate::host::FirstId> {
         let [ClusterId { value: IdValue::Unknown, source, .. }] = *self.cluster_ids else { return None };
@@ -560,7 +565,8 @@ impl Node {
         self.host.as_ref()?.first_id(source, config)
     }
 
-    /// Is this one text for the machines of all voters, such as a template, in which only the id and some names differ?
+    /// Whether the node is one definition for the machines of all voters, such as a template in which only the id and some names
+    /// differ.
     pub fn is_for_each_voter(&self) -> bool {
         let mut hosts =
             self.voters().into_iter().flat_map(|(_, voters)| voters.iter()).filter_map(|voter| voter.host());
@@ -583,7 +589,7 @@ impl Node {
         self.listeners_of_quorum(false)
     }
 
-    /// The listeners that the quorum uses, or those that it does not.
+    /// The listeners that the quorum uses if `wanted` is true, or else the other listeners.
     fn listeners_of_quorum(&self, wanted: bool) -> Option<Vec<Listener<'_>>> {
         let (_, listeners) = self.listeners()?;
         let of_quorum = self.known.of_quorum.get_or_init(|| {
@@ -602,7 +608,7 @@ impl Node {
         Some(chosen)
     }
 
-    /// True if no protocol in its map, and without a map no name of a listener, has TLS or a login.
+    /// True if the node uses neither TLS nor SASL, according to its protocol map or, without a map, the names of its listeners.
     pub fn is_plaintext(&self) -> bool {
         *self.known.is_plaintext.get_or_init(|| match self.protocols() {
             Some((_, map)) => map.iter().all(|entry| entry.protocol.as_str() == "PLAINTEXT"),
@@ -647,7 +653,7 @@ impl Node {
         pairs.collect()
     }
 
-    /// Does it advertise a known address that leads to it from other places?
+    /// Whether the node advertises a known address that other machines can use: neither loopback nor a wildcard.
     pub fn says_where_it_is(&self) -> bool {
         let leads_here = |host: &str| !address::is_loopback(host) && !address::is_wildcard(host);
         self.advertised().is_some_and(|(setting, listeners)| {
@@ -655,7 +661,7 @@ impl Node {
         })
     }
 
-    /// Its name, its id, or both, for display: `kafka-2 (id 2)`.
+    /// The node's name for display, with its id if that is known: `kafka-2 (id 2)`.
     pub fn title(&self) -> String {
         match self.id() {
             Some(id) => Mention { name: &self.name, id: &format!(" (id {id})") }.to_string(),

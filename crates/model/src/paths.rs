@@ -1,4 +1,4 @@
-//! What is at the paths that deployments refer to.
+//! What exists at the paths that deployments mount or include, and what is known about missing files.
 
 use reading::hash::{HashMap, HashSet};
 use reading::source::path;

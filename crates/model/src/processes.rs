@@ -45,7 +45,7 @@ impl Model {
         })
     }
 
-    /// The containers with mounts that have to do with Kafka, but are no nodes: clients, known programs, and those with Kafka's tools.
+    /// The Kafka-related containers that have mounts and are not nodes: clients, known programs, and containers with Kafka's tools.
     pub fn programs(&self) -> impl Iterator<Item = (ProcessRef, &Process)> {
         let clients: HashSet<ProcessRef> = self.clients.iter().filter_map(|client| client.process).collect();
         self.processes()

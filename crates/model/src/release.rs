@@ -1,11 +1,11 @@
-//! What the evidence says about the release of a node.
+//! Lookups for the Kafka release of a node, based on the evidence that the loader has collected.
 
 use crate::node::Node;
 use crate::witness::{Evidence, Witness};
 use knowledge::kafka::newer::NewerRelease;
 
 impl Node {
-    /// True if something names the Kafka release directly.
+    /// Whether an option or a file names the node's Kafka release directly, so that it was not inferred.
     pub fn is_release_told(&self) -> bool {
         self.evidence.first().is_some_and(|e| e.witness <= Witness::Path)
     }
@@ -16,10 +16,10 @@ impl Node {
         self.evidence.last().is_some_and(|e| e.named.early)
     }
 
-    /// Adds evidence, which decides from now on.
+    /// Adds evidence for the node's release, and sets `versions` to the releases that it names.
     pub fn conclude(&mut self, evidence: Evidence) {
         self.versions = evidence.named.versions;
-        // Few nodes have more.
+        // Few nodes have more than one piece of evidence.
         self.evidence.reserve_exact(1);
         self.evidence.push(evidence);
     }

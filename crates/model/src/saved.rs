@@ -1,4 +1,4 @@
-//! Faults that come from how a file was saved.
+//! Problems that come from how a file was saved: what keeps a shell from running a script, and invisible characters in variables.
 
 use reading::source::Span;
 use reading::text::Part;

@@ -1,4 +1,4 @@
-//! What scripts probably do on the machine of a node.
+//! What scripts probably do on the machine of a node, such as formatting its storage or setting up a firewall.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! The nodes that one workload gives, such as the pods of a StatefulSet.
+//! Looks up the nodes that come from one workload, such as the pods of a StatefulSet.
 
 use crate::doubts::{About, Target};
 use crate::inferred::Inferred;
@@ -9,28 +9,29 @@ use crate::tables::Model;
 use crate::variant::Variant;
 
 impl Model {
-    /// For how many containers or pods the node stands; `None` if that is unknown.
+    /// How many containers or pods the node represents; `None` if that is unknown.
     pub fn copies(&self, node: &Node) -> Option<u32> {
         if self.ordinal(node).is_some() { Some(1) } else { self.replicas(node) }
     }
 
-    /// How many containers or pods its workload has; `None` if that is unknown.
+    /// How many containers or pods the node's workload has; `None` if that is unknown.
     pub fn replicas(&self, node: &Node) -> Option<u32> {
         let count = self.process_of(node).and_then(|process| process.workload().count.as_ref());
         count.map_or(Some(1), |count| count.number())
     }
 
-    /// Its number in its workload, if each copy is a node of its own.
+    /// The node's index in its workload, if each copy is a node of its own.
     pub fn ordinal(&self, node: &Node) -> Option<u32> {
         self.process_of(node)?.instance.ordinal
     }
 
-    /// Is it one of the nodes that a workload, an operator or an inventory makes of one text?
+    /// Whether the node is one of several that a workload, an operator or an inventory generates from one definition.
     pub fn is_numbered(&self, node: &Node) -> bool {
         node.member.is_some() || node.host.is_some() || self.ordinal(node).is_some()
     }
 
-    /// Its name without its number: `shop/kafka` for `shop/kafka-0`. With an operator, the name of the cluster, and on a host, that of its template.
+    /// The node's name without its index: `shop/kafka` for `shop/kafka-0`. With an operator, this is the name of the cluster, and on a
+    /// host, the name of the template.
     pub fn workload_name<'n>(&self, node: &'n Node) -> &'n str {
         if let Some(name) = node.member.as_ref().map(|member| &member.cluster).or(node.template.as_ref()) {
             return name;
@@ -39,7 +40,7 @@ impl Model {
         numbered.map_or(&node.name, |(name, _)| name)
     }
 
-    /// The overlay, values file or inventory that makes it.
+    /// The overlay, values file or inventory that produces the node.
     pub fn variant_of(&self, node: &Node) -> Option<&Variant> {
         match &node.host {
             Some(host) => self.variants.inventories.get(&host.inventory),
@@ -47,13 +48,13 @@ impl Model {
         }
     }
 
-    /// Is its node id the whole name with that number?
+    /// Whether the node's id is set to its whole numbered name, such as `kafka-0`.
     pub fn has_name_as_id(&self, node: &Node) -> bool {
         let name = self.process_of(node).and_then(|process| process.instance.numbered_name());
         name.zip(node.id_setting()).is_some_and(|(name, id)| id.value.as_str() == name)
     }
 
-    /// Does one workload give both nodes?
+    /// Whether both nodes come from the same workload.
     pub fn are_siblings(&self, a: &Node, b: &Node) -> bool {
         a == b
             || self
@@ -62,7 +63,7 @@ impl Model {
                 .is_some_and(|(a, b)| a.instance.is_sibling_of(&b.instance))
     }
 
-    /// All nodes of its workload in their order, itself included.
+    /// All nodes of the node's workload in order, including the node itself.
     pub fn siblings<'m>(&'m self, node: &'m Node) -> Vec<&'m Node> {
         let Some((own, process)) = node.process.zip(self.process_of(node)) else { return vec![node] };
         let at = |process: usize| ProcessRef { process, ..own };

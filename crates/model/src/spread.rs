@@ -1,4 +1,4 @@
-//! Whether the nodes of a cluster share one machine, so that they fail together whatever their settings are.
+//! Decides whether the nodes of a cluster share one machine, in which case they fail together whatever their settings are.
 
 use crate::inferred::Inferred;
 use crate::node::Node;

@@ -1,4 +1,5 @@
-//! Compose projects that share the lines of their nodes, such as a base with the overlay for prod or with that for staging.
+//! *Stages*: Compose projects that start the same nodes in different ways, such as a base file with the overlay for prod or for
+//! staging.
 
 use crate::instance::Workload;
 use crate::table::{ClusterRef, DeploymentRef};

@@ -1,4 +1,4 @@
-//! What Compose gets from the shell when a project is started. A printed command needs the same.
+//! The variables and profiles that a `docker compose up` passes to a project. A command that kraftlint prints must pass the same ones.
 
 use std::ops::Range;
 use std::sync::Arc;

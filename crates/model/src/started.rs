@@ -1,4 +1,4 @@
-//! What the build and the start of a container run, with the user's scripts that they call.
+//! The commands that run when a container's image is built and when the container starts, including the user's scripts that they call.
 
 use knowledge::script::{Launch, Script};
 use reading::source::FileId;

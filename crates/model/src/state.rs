@@ -1,4 +1,4 @@
-//! The saved states of a run, and the addresses by which their brokers are recognised.
+//! The saved output of Kafka's tools (`--state`), and the addresses by which its brokers are matched to nodes.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! What the listeners and the node pools of a cluster of Strimzi say about single brokers and volumes.
+//! The settings for individual brokers and volumes in the listeners and node pools of a Strimzi cluster.
 
 use reading::source::Span;
 use reading::text::Text;

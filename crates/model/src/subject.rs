@@ -1,4 +1,5 @@
-//! What a difference between two revisions is about. A plan makes both its title and its meaning from that.
+//! The kinds of things that can differ between two revisions of a node. A plan derives the title and the meaning of a difference from
+//! its kind.
 
 use std::fmt;
 

@@ -1,4 +1,4 @@
-//! The model as a whole, and the clusters beside it.
+//! [`Model`] and [`Cluster`], the top-level results of loading.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
@@ -41,61 +41,64 @@ use reading::properties::Properties;
 use reading::source::{FileId, Sources, Span};
 use reading::text::Text;
 
-/// What loading finds below the roots.
+/// The result of loading: the files, the model built from them, and its clusters.
 #[derive(Debug)]
 pub struct Loaded {
     /// Every file that was read.
     pub sources: Sources,
     /// How each file was used.
     pub notes: Vec<FileNote>,
-    /// The comments in them that may have instructions for kraftlint.
+    /// The comments that may contain instructions for kraftlint, such as `kraftlint: ignore`.
     pub comments: Vec<Span>,
-    /// What they define.
+    /// Everything that the files define.
     pub model: Model,
     /// Which nodes, clients and topics belong together.
     pub clusters: Clusters,
 }
 
-/// What the files below the roots define. The clusters are apart from it, so that not everything that sees the model can compare them.
+/// Everything that the checked files define: deployments, nodes, clients, topics and scripts.
+///
+/// The clusters are kept separately, in [`Loaded`], so that code which only gets the model cannot compare the nodes of a cluster.
 #[derive(Debug, Default)]
 pub struct Model {
-    /// What runs where.
+    /// Every deployment, with the processes that it runs.
     pub deployments: Table<DeploymentRef, Deployment>,
-    /// The deployment of what runs outside containers, for each setup that has doubts.
+    /// Deployments that represent the programs outside containers, so that doubts can refer to them. There is one for each
+    /// [setup](Model::setup) with such doubts.
     pub hosts: HashMap<String, DeploymentRef>,
     /// The firewalls of the hosts of inventories, by machine.
     #[doc(hidden)]
     pub firewalls: HashMap<String, Vec<crate::firewall::former::Firewall>>,
     /// Property files with Kafka configuration, for rules that check their text.
     pub documents: Vec<Document>,
-    /// Every node.
+    /// Every Kafka node.
     pub nodes: Table<NodeRef, Node>,
-    /// How each is deployed and started.
+    /// The side effects of deploying and starting each node.
     handling: HashMap<NodeRef, Handling>,
-    /// What each start gives to a Compose project with nodes.
+    /// The variables and profiles that each `docker compose up` passes to a project with nodes.
     start_environments: HashMap<DeploymentRef, Vec<StartEnvironment>>,
-    /// By the places that use them for the ids or the voters of a node.
+    /// The Compose variables without a known value, by the spans that use them for the ids or the voters of a node.
     unknown_variables: HashMap<Span, UnknownVariable>,
-    /// What is likely, but not proven.
+    /// Facts that the loader inferred but could not prove.
     pub(crate) inferred: Inferred,
-    /// What the saved files of running nodes have added.
+    /// What the files saved from running nodes have added.
     finished: Finished,
-    /// With saved files: the same roots in the other views, until they are judged.
+    /// If there are files saved from running nodes: the models of the same paths in the other views. The checks take them out.
     views: Vec<(View, Loaded)>,
-    /// By the first node of the cluster.
+    /// The details of each Strimzi cluster, by its first node.
     strimzi_details: HashMap<NodeRef, StrimziDetails>,
-    /// What the API server makes of each deployment in Kubernetes.
+    /// How the API server treats each Kubernetes deployment.
     pub(crate) admissions: HashMap<DeploymentRef, Admission>,
-    /// The resources of Kubernetes by their names. Empty until someone asks.
+    /// An index of the Kubernetes resources by name. Built on first use.
     pub(crate) kubernetes: OnceLock<Index>,
-    /// Everything that reaches the nodes. Empty unless it was loaded for a plan.
+    /// Everything that reaches the nodes, such as variables and files. Empty unless the model was loaded for a plan.
     #[doc(hidden)]
     pub inputs: crate::inputs::Inputs,
-    /// Who applies what to Kubernetes.
+    /// The commands and controllers that apply manifests and charts to Kubernetes.
     applied: Applied,
-    /// The releases of Bitnami's chart.
+    /// The Helm releases of Bitnami's Kafka chart.
     pub bitnami_releases: Vec<BitnamiRelease>,
-    /// What else is known about the charts that were rendered.
+    /// Further facts about the Helm charts that were rendered.
     #[doc(hidden)]
     pub chart_notes: crate::kubernetes::charts::ChartNotes,
     /// The manifests with a syntax error that show no sign of a node.
@@ -108,29 +111,30 @@ pub struct Model {
     pub variants: crate::variant::Variants,
     /// Every client.
     pub clients: Vec<Client>,
-    /// Every known program beside the brokers.
+    /// Every known program that runs next to the brokers.
     pub neighbours: Vec<Neighbour>,
     /// The connectors that Connect workers run.
     pub connectors: Vec<Connector>,
-    /// Settings that belong to another client, in code and commands of which nothing else may be known.
+    /// Settings that belong to another client library than the one that gets them. They are found in code and commands about which
+    /// nothing else may be known.
     pub foreign_settings: Vec<ForeignSetting>,
     /// Every topic that a command creates.
     pub topics: Vec<Topic>,
-    /// Every resource `KafkaTopic`.
+    /// Every `KafkaTopic` resource.
     #[doc(hidden)]
     pub topic_resources: Vec<TopicResource>,
     /// The deletions that the user has accepted.
     #[doc(hidden)]
     pub deletions: Deletions,
-    /// The tools that containers run against a broker.
+    /// The Kafka tools, such as `kafka-topics`, that containers run against a broker.
     pub tools: Vec<Tool>,
-    /// The names of nodes and services.
+    /// An index of the host names and addresses of nodes and services.
     pub places: Places,
-    /// The nodes in each folder or below it. Empty until someone asks, when all nodes are there.
+    /// The nodes in each folder or below it. Built on first use, which must come after all nodes are added.
     pub(crate) setups: OnceLock<HashMap<String, Vec<NodeRef>>>,
-    /// Where the images of applications come from. Empty until someone asks.
+    /// The folders from which the images of applications are built. Computed on first use.
     pub(crate) built_from: OnceLock<BuiltFrom>,
-    /// What commands store in clusters. Empty until someone asks.
+    /// The dynamic broker settings that commands store in clusters. Computed on first use.
     pub(crate) dynamic_settings: OnceLock<Vec<DynamicSetting>>,
     /// Problems in files that do not belong to any project.
     pub problems: Vec<Problem>,
@@ -139,29 +143,29 @@ pub struct Model {
     pub slips: Vec<crate::slip::Slips>,
     /// What looks like a deployment, but was not read.
     pub unread: Vec<Unread>,
-    /// The limits of producers that belong to no cluster.
+    /// The size limits of producers that belong to no cluster.
     #[doc(hidden)]
     pub loose_limits: Vec<crate::unread::LooseLimit>,
-    /// What readers left out to stay within a limit. Other programs find it in the report.
+    /// What readers skipped to stay within a limit. Users of the library find this in the report.
     #[doc(hidden)]
     pub left_out: Vec<reading::container::Gap>,
-    /// What is at the paths that deployments refer to.
+    /// What exists at the paths that deployments mount or include.
     pub paths: Paths,
     /// Shell scripts, systemd units and makefiles.
     pub scripts: Scripts,
-    /// One for each `--state`.
+    /// The saved output of Kafka's tools, one for each `--state`.
     #[doc(hidden)]
     pub states: Vec<crate::state::SavedState>,
 }
 
 impl Model {
-    /// Adds a node.
+    /// Adds a node, sets its [`Node::at`], and returns that reference.
     pub fn add(&mut self, node: Node) -> NodeRef {
         let at = self.nodes.next();
         self.nodes.push(Node { at, ..node })
     }
 
-    /// The files of all Compose projects.
+    /// The files of all deployments that are not on Kubernetes, such as Compose projects.
     pub fn files_of_deployments(&self) -> HashSet<FileId> {
         self.deployments
             .iter()
@@ -176,112 +180,112 @@ impl Model {
     }
 }
 
-// The library would export a public field or method of the model, so these have functions of their own.
+// A public field or method of `Model` would become part of the library's API, so these accessors are defined on the other types.
 impl Inferred {
-    /// That of a model.
+    /// The facts that the loader inferred for `model`.
     pub fn of(model: &Model) -> &Inferred {
         &model.inferred
     }
 
-    /// The same, to change it.
+    /// Like [`Inferred::of`], but mutable.
     pub fn of_mut(model: &mut Model) -> &mut Inferred {
         &mut model.inferred
     }
 }
 
 impl Finished {
-    /// That of a model.
+    /// What the files saved from running nodes have added to `model`.
     pub fn of(model: &Model) -> &Finished {
         &model.finished
     }
 
-    /// The same, to change it.
+    /// Like [`Finished::of`], but mutable.
     pub fn of_mut(model: &mut Model) -> &mut Finished {
         &mut model.finished
     }
 }
 
 impl View {
-    /// The other views of the files of a model.
+    /// The models of the same files in the other views.
     pub fn others(model: &mut Model) -> &mut Vec<(View, Loaded)> {
         &mut model.views
     }
 }
 
-/// Has the file that this node runs with filled in its settings? Then there are no others.
+/// Whether a `server.properties` saved from the running node has filled in its settings. If so, the node has no unknown settings.
 pub fn is_finished(model: &Model, node: &Node) -> bool {
     model.finished.nodes.contains(&node.at)
 }
 
 impl Applied {
-    /// That of a model.
+    /// The commands and controllers that apply the manifests and charts of `model`.
     pub fn of(model: &Model) -> &Applied {
         &model.applied
     }
 
-    /// The same, to change it.
+    /// Like [`Applied::of`], but mutable.
     pub fn of_mut(model: &mut Model) -> &mut Applied {
         &mut model.applied
     }
 }
 
 impl Stages {
-    /// Those of a model.
+    /// The stages of all Compose projects in `model`.
     pub fn of(model: &Model) -> &Stages {
         &model.inferred.stages
     }
 }
 
 impl Stage {
-    /// That of a container.
+    /// The stage of the project that runs a container.
     pub fn of_process(model: &Model, process: Option<ProcessRef>) -> Option<&Stage> {
         Stages::of(model).all.get(&process?.deployment)
     }
 
-    /// That of a node.
+    /// The stage of the project that runs a node.
     pub fn of<'m>(model: &'m Model, node: &Node) -> Option<&'m Stage> {
         Stage::of_process(model, node.process)
     }
 
-    /// That of the first node of a cluster.
+    /// The stage of the first node of a cluster.
     pub fn of_cluster<'m>(model: &'m Model, cluster: &Cluster) -> Option<&'m Stage> {
         Stage::of(model, model.node(*cluster.nodes.first()?)?)
     }
 }
 
 impl Launch {
-    /// That of the Compose project of a node.
+    /// How the Compose project of a node is started.
     pub fn of<'m>(model: &'m Model, node: &Node) -> Option<&'m Launch> {
         model.inferred.launches.get(&node.process?.deployment)
     }
 }
 
 impl StartEnvironment {
-    /// One for each known start of a project.
+    /// The environment of each known `docker compose up` of a project.
     pub fn all(model: &Model, project: DeploymentRef) -> &[StartEnvironment] {
         model.start_environments.get(&project).map_or(&[], Vec::as_slice)
     }
 
-    /// Keeps those of all projects.
+    /// Stores the environments of all projects in the model.
     pub fn record(model: &mut Model, all: HashMap<DeploymentRef, Vec<StartEnvironment>>) {
         model.start_environments = all;
     }
 }
 
 impl UnknownVariable {
-    /// The one that Compose puts in at `place`, in a node id, a cluster id or a list of controllers.
+    /// The unknown variable that Compose interpolates at `place`, in a node id, a cluster id or a list of controllers.
     pub fn used_at(model: &Model, place: Span) -> Option<&UnknownVariable> {
         model.unknown_variables.get(&place)
     }
 
-    /// Stores all of them in the model.
+    /// Stores the uses of all unknown variables in the model.
     pub fn store_uses(model: &mut Model, all: HashMap<Span, UnknownVariable>) {
         model.unknown_variables = all;
     }
 }
 
 impl ProjectName {
-    /// That of the Compose project of a node.
+    /// The name of the Compose project of a node.
     pub fn of<'m>(model: &'m Model, node: &Node) -> Option<&'m ProjectName> {
         model.inferred.project_names.get(&node.process?.deployment)
     }
@@ -296,39 +300,39 @@ impl ProjectName {
 }
 
 impl Handling {
-    /// That of a node.
+    /// The side effects of deploying and starting a node. Empty if none were recorded.
     pub fn of(model: &Model, node: NodeRef) -> &Handling {
         static USUAL: OnceLock<Handling> = OnceLock::new();
         model.handling.get(&node).unwrap_or_else(|| USUAL.get_or_init(Handling::default))
     }
 
-    /// The same, to change it.
+    /// Like [`Handling::of`], but mutable.
     pub fn of_mut(model: &mut Model, node: NodeRef) -> &mut Handling {
         model.handling.entry(node).or_default()
     }
 }
 
 impl StrimziDetails {
-    /// Those of the cluster with this first node.
+    /// The details of the Strimzi cluster whose first node is `first`.
     pub fn of(model: &Model, first: NodeRef) -> Option<&StrimziDetails> {
         model.strimzi_details.get(&first)
     }
 
-    /// Records them for that cluster.
+    /// Stores these details for the Strimzi cluster whose first node is `first`.
     pub fn add_to(self, model: &mut Model, first: NodeRef) {
         model.strimzi_details.insert(first, self);
     }
 }
 
 impl Scripted {
-    /// That of a node.
+    /// What scripts probably do on the machine of a node.
     pub fn of(model: &Model, node: NodeRef) -> &Scripted {
         static NOTHING: Scripted =
             Scripted { format: None, drawn_id: None, drawn_directories: None, firewalls: None };
         model.inferred.scripted.get(&node).unwrap_or(&NOTHING)
     }
 
-    /// The same, to change it.
+    /// Like [`Scripted::of`], but mutable.
     pub fn of_mut(model: &mut Model, node: NodeRef) -> &mut Scripted {
         model.inferred.scripted.entry(node).or_default()
     }
@@ -433,7 +437,7 @@ pub fn given(value: &str, anchor: Span) -> Text {
     Text::decoded(value, anchor)
 }
 
-/// Why more settings may exist.
+/// A [`Gap`] at `span`: the reason why there may be more settings than the files show.
 pub fn gap(span: Span, why: impl Into<String>) -> Gap {
     Gap { span, why: why.into() }
 }

@@ -1,4 +1,4 @@
-//! The lines that may do something to a cluster, in files that no reader follows.
+//! Lines that may affect a cluster, found by a text search in files that kraftlint does not interpret.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;

@@ -1,4 +1,4 @@
-//! Variables of Compose whose values are not in the files.
+//! Compose variables whose values are not in the files.
 
 /// A variable as the compose files of one folder see it. An included file in another folder has a `.env` of its own.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]

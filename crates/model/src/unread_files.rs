@@ -1,4 +1,5 @@
-//! A `server.properties` in a container whose image writes a file of its own, from variables. Nothing reads it, so it is no node.
+//! Finds a `server.properties` in a container whose image generates its own file from variables. Kafka never reads such a file, so it
+//! is not a node.
 
 use crate::container_files::{copied, stock_image};
 use crate::deployment::Process;
@@ -9,7 +10,7 @@ use reading::container::{Mount, MountSource};
 use reading::source::path;
 
 impl Model {
-    /// The mount with such a file, or the copy in the node's Dockerfile.
+    /// The mount, or the `COPY` in the node's Dockerfile, that provides a `server.properties` which the node's image ignores.
     pub fn unread_file<'m>(&'m self, node: &'m Node) -> Option<&'m Mount> {
         let entry = node.entry.as_ref()?;
         if !entry.pristine || entry.file.is_some() || !image_facts(node).ignores_other_files {

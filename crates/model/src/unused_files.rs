@@ -1,4 +1,5 @@
-//! Nodes in doubt: property files that fit a cluster, although nothing shows that anybody runs them.
+//! Lookups for property files that may be unused: they fit a cluster, but nothing shows that a node runs with them. `load/src/select/`
+//! decides which files these are.
 
 use crate::doubts::{About, Doubts, Target};
 use crate::inferred::Inferred;

@@ -1,4 +1,4 @@
-//! A piece of evidence for the Kafka release of a node, and its kinds. `evidence` finds and weighs them.
+//! A piece of evidence for the Kafka release of a node, and the kinds of evidence. `load/src/release/` finds and ranks them.
 
 use knowledge::kafka::version::Named;
 use reading::source::Span;

@@ -9,7 +9,7 @@ impl Model {
         node.process.and_then(|at| self.deployments.get(at.deployment)).is_some_and(|p| p.is_workflow())
     }
 
-    /// Is it a service of a job whose steps run in a container too? Then no program is outside.
+    /// Whether the node is a service of a CI job whose steps also run in a container. In that case, no client connects from the host.
     pub fn is_beside_job(&self, node: &Node) -> bool {
         let deployment =
             node.process.and_then(|at| self.deployments.get(at.deployment)).filter(|p| p.is_workflow());

@@ -1,4 +1,4 @@
-//! What the files say about a container, for those who only ask where that is written.
+//! Lists the texts that define a container, for code that only needs their locations.
 
 use crate::Process;
 use reading::text::Text;

@@ -1,9 +1,9 @@
-//! How much one reader may do in a whole run. A few lines can stand for any number of hosts, pods or loops.
+//! Limits on the work that one reader may do in a run. A few lines of input can expand to any number of hosts, pods or loop iterations.
 //!
-//! It counts work, not time, so the same input always meets a limit at the same place.
+//! A budget counts work, not time, so the same input always reaches a limit at the same place.
 //!
-//! A huge project leaves room for others: half of Ansible's budgets is shared equally among the inventories, and up to 10 pods of a
-//! set or hosts with env files are always read.
+//! One huge project cannot use up a budget alone: half of Ansible's budgets is shared equally among the inventories, and up to 10 pods
+//! of a set, or hosts with env files, are always read.
 
 use std::cell::Cell;
 

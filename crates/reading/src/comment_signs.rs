@@ -1,4 +1,5 @@
-//! The signs around one comment for kraftlint, and its reach. Finding it in a file is the job of `comments`.
+//! The delimiters of a `kraftlint:` comment, such as `#` or `<!-- -->`, and how far the comment reaches. The module `comments` finds
+//! such comments in a file.
 
 use std::ops::Range;
 

@@ -1,4 +1,4 @@
-//! The first part of kraftlint: from bytes to documents to compose projects.
+//! Reads files and parses their formats, from bytes to documents to Compose projects. Every value keeps its location in its file.
 //!
 //! ```text
 //! bytes ──► documents ──► projects
@@ -7,8 +7,8 @@
 //!           dotenv
 //! ```
 //!
-//! This package knows what files contain and where, but nothing about Kafka, and it does not judge. Other programs
-//! start with the package `kraftlint`.
+//! This package does not interpret Kafka's settings, and reports no findings. Programs that use kraftlint as a library
+//! should depend on the package `kraftlint` instead.
 
 pub mod budget;
 pub mod by_name;

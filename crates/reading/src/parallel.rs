@@ -1,4 +1,4 @@
-//! Spreads work over all cores if there is much of it.
+//! Processes a list on all cores, if the list is long enough to be worth it.
 
 use std::num::NonZero;
 use std::panic::resume_unwind;

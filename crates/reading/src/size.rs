@@ -1,4 +1,4 @@
-//! Sizes of memory, such as `512m` and `1Gi`.
+//! Parses memory sizes, such as `512m` and `1Gi`.
 
 /// Whose way of writing a size applies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

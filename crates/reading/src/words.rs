@@ -1,6 +1,7 @@
-//! Compares a short text with a list of words.
+//! Fast comparisons of a short string with a list of words.
 //!
-//! The methods of `str` call `memcmp` for each word and place. Nearly all words differ in one byte, which is much quicker to see.
+//! The methods of `str` call `memcmp` for each word and position. Nearly all words already differ in one byte, which is much quicker to
+//! test.
 
 /// Does `text` start with one of `words`? None of them may be empty.
 pub fn starts_with_any(text: &str, words: &[&str]) -> bool {

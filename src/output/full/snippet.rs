@@ -1,6 +1,7 @@
-//! The frames of a finding, drawn by miette. The only module that names it.
+//! Draws the source snippets of a finding, with underlines and labels. This is the only module that uses miette.
 //!
-//! miette gets one line at a time, as [`line`] shows it. So nothing it does depends on the size of a file, and it never sees a secret.
+//! miette gets one line at a time, already shortened and masked by [`line`]. So its work does not depend on the size of a file, and it
+//! never sees a secret.
 
 use std::fmt;
 use std::ops::Range;
@@ -18,21 +19,21 @@ use engine::diagnostic::Diagnostic;
 use reading::sort::Order as _;
 use reading::source::Span;
 
-/// Columns of a value that is shown without its line.
+/// The maximum width, in columns, of a value that is shown without its line.
 const LONGEST_VALUE: usize = 40;
 
-/// Labels are never narrower: one word per line is hard to read.
+/// The minimum width of a wrapped label, because one word per line is hard to read.
 const NARROWEST_LABEL: usize = 12;
 
-/// A place to underline, and what to write there.
+/// A span to underline, with the text of its label.
 pub(super) struct Mark {
     pub(super) span: Span,
     pub(super) text: String,
-    /// It is a value to change, and not only evidence.
+    /// Whether the span is a value to change, rather than supporting evidence.
     pub(super) is_wrong: bool,
 }
 
-/// Draws frames one after the other.
+/// Draws source snippets with the colours, characters and width of one output.
 pub(super) struct Pen<'v, 'r> {
     wrong: Ink,
     evidence: Ink,
@@ -41,14 +42,14 @@ pub(super) struct Pen<'v, 'r> {
     is_unicode: bool,
 }
 
-/// How one kind of mark looks.
+/// The style of one kind of mark: a wrong value, or evidence.
 struct Ink {
     handler: GraphicalReportHandler,
     underline: char,
 }
 
 impl Ink {
-    /// As in rustc, the underlines differ without colours, too.
+    /// As in rustc, the two kinds get different underline characters, so that they also differ without colours.
     fn new(options: &Options, is_wrong: bool) -> Ink {
         let mut theme = match (options.unicode, options.color) {
             (true, true) => GraphicalTheme::unicode(),
@@ -82,12 +83,12 @@ impl<'v, 'r> Pen<'v, 'r> {
         Pen { wrong, evidence, views, width, is_unicode: options.unicode }
     }
 
-    /// What stands for the part of a line that is left out.
+    /// The ellipsis that replaces the omitted part of a long line.
     fn gap(&self) -> &'static str {
         if self.is_unicode { "…" } else { "..." }
     }
 
-    /// The lines of `marks` in their order, in one frame. They are places of `d`.
+    /// Draws the lines of `marks` in one frame, in the given order. The marks are labels of the diagnostic `d`.
     pub(super) fn draw(&self, d: &Diagnostic, marks: &[Mark]) -> String {
         let line_of = |mark: &Mark| (mark.span.file, self.views.position(mark.span).0);
         let digits = |number: usize| number.to_string().len();
@@ -99,6 +100,7 @@ impl<'v, 'r> Pen<'v, 'r> {
             for (mark, snippet) in self.snippets(d, on_line, room) {
                 let (file, number) = line_of(mark);
                 let mut frame = self.frame(mark, snippet, room);
+                // miette draws a complete frame for each mark. Join them into one, and keep only the last bottom border.
                 if previous.is_some() && self.is_unicode {
                     frame = frame.replacen('╭', "├", 1);
                 }
@@ -106,7 +108,8 @@ impl<'v, 'r> Pen<'v, 'r> {
                 let mut rows = frame.lines();
                 bottom = format!("{pad}{}\n", rows.next_back().unwrap_or_default());
 
-                // Before the frame comes a row for a message. Then come the place and the line, unless the reader has them.
+                // miette's first three rows are an empty message, the location and the source line. Skip the message, and also the
+                // location and the line if they follow from the snippet above.
                 let known = match previous.replace((file, number)) {
                     Some(above) if above == (file, number) => 3,
                     Some(above) if above == (file, number - 1) => 2,
@@ -118,7 +121,7 @@ impl<'v, 'r> Pen<'v, 'r> {
         drawn + &bottom
     }
 
-    /// One for each of `marks`, which are on one line. All show the same part of it.
+    /// One snippet for each of `marks`, which must be on one line. All snippets show the same part of that line.
     fn snippets<'m>(&self, d: &Diagnostic, marks: &'m [Mark], room: usize) -> Vec<(&'m Mark, Snippet)> {
         let Some(first) = marks.first() else { return Vec::new() };
         let Some(view) = self.views.get(first.span.file) else { return Vec::new() };
@@ -150,7 +153,7 @@ impl<'v, 'r> Pen<'v, 'r> {
         snippets
     }
 
-    /// The text of a mark goes behind its underline or else before it. If neither has room, miette puts it below.
+    /// Draws one mark. Its label goes after the underline, or else before it. If neither side has room, miette puts the label below.
     fn frame(&self, mark: &Mark, mut snippet: Snippet, room: usize) -> String {
         let ink = if mark.is_wrong { &self.wrong } else { &self.evidence };
         let (before, under) =
@@ -201,7 +204,7 @@ fn first_line(view: &View<'_>, span: Span) -> Range<usize> {
     start..span.range().end.clamp(start, line.end)
 }
 
-/// One line with one mark, as miette wants it.
+/// One source line with one mark, in the form that miette takes.
 #[derive(Debug)]
 struct Snippet {
     name: String,
@@ -215,7 +218,7 @@ struct Snippet {
 }
 
 impl Snippet {
-    /// An empty mark needs a character to point at.
+    /// Widens an empty mark to one character, so that there is something to underline.
     fn with_visible_place(mut self) -> Snippet {
         if self.place.is_empty() {
             if self.place.start >= self.text.len() {

@@ -1,4 +1,4 @@
-//! The bottom layer: what the rules use, and the plain data that goes into a run and comes out of it.
+//! The bottom layer: the types and lookups that rules share, and the plain data of a run, such as its settings, diagnostics and report.
 
 pub(crate) mod advice;
 pub(crate) mod answer;

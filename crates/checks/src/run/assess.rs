@@ -1,43 +1,59 @@
 //! Decides how certain each finding is, and whether it only follows from another one.
 //!
-//! A rule only reports what it sees. The passes below then add, drop, move, lower or raise findings, in this order. [`assess`] runs
-//! those of the second table, and `examine.rs` the others.
+//! A rule only reports what it sees. The passes below then add, drop, hide, lower or raise findings, in this order. [`assess`] runs
+//! those of the second table; the others are called from `examine.rs`, or from `search.rs` where noted.
 //!
 //! | before the assessment | may | why here |
 //! |---|---|---|
-//! | `assumed_images::add_refusals` | add | all later passes must see these findings |
-//! | `mixed_versions::allow_upgrades` | replace with hints | it needs the earlier revision, which rules do not get |
-//! | `files_in_doubt::mark_faults_among_containers`, `guessed_joins::mark_faults_of_parts` | mark | weighing spares the findings that also hold without a guess |
+//! | `consequences::fall_back` (in `search.rs`) | drop | a fallback check only reports lines that have no other error or warning |
+//! | `consequences::prefer` (in `search.rs`) | drop | an operator's check replaces a general one that reports the same rule and line |
+//! | `assumed_images::add_refusals` | add hints | all later passes must see these findings |
+//! | `mixed_versions::allow_upgrades` | replace with hints | it needs the earlier revision, which the rule does not get |
+//! | `files_in_doubt::mark_faults_among_containers` | mark | `weigh` must not lower what also holds without a file that may be unused |
+//! | `guessed_joins::mark_faults_of_parts` | mark | `weigh` must not lower what also holds if the nodes are separate clusters |
 //!
 //! | the assessment | may | why here |
 //! |---|---|---|
-//! | `refusal::settle` | drop, raise | it joins the findings of several Kafka releases, so that later passes see each problem once |
+//! | `refusal::settle` | drop, lower, raise | it merges the findings of several Kafka releases, so later passes see each problem once |
+//! | the filter on `quiet` | drop | these findings are never shown, so they must hide no others |
 //! | `kept_volumes::forget_owners` | drop | a dropped finding must not be blamed on anything |
-//! | `blame::assign` | move, reword | later passes add to its advice, and look at the blamed value |
-//! | `weigh::parked::lower` | lower | a node with 0 replicas must not count against the six checks |
-//! | `Unparsed::silence` | drop | it comes after the broken checks are noted, so that these are not reported as "ok" |
+//! | `blame::assign` | blame, reword | later passes add to its advice, and look at the blamed value |
+//! | `weigh::parked::lower` | lower | a hint about a node with 0 replicas must not count against the six checks |
+//! | `Unparsed::silence` | drop | the broken checks are recorded just before, so that they are not reported as passing |
 //! | `weigh::findings` | lower | a finding that depends on an assumption is no error; the cluster's health uses the result |
-//! | `search::review` | raise, mark | rules compare their findings with the final severities of others |
-//! | `consequences::mark`, `garbled::mark_joined_lines` | hide, raise | a cause only hides what is not more severe than itself |
+//! | `search::review` | hide, raise, reword | rules compare their findings with those of others, after weighing |
+//! | `consequences::mark` | hide | a cause only hides what is not more severe than itself, so weighing comes first |
+//! | `garbled::mark_joined_lines` | hide, raise, change the rule | the cause takes over the worst error that is not hidden by then |
 //! | `filled_in::silence` | drop | the consequences of a placeholder are hidden by then |
 //!
 //! | after the assessment | may | why here |
 //! |---|---|---|
-//! | `files_in_doubt::separate_findings` | replace, move, lower | it assesses the cluster again, without the property files that may be unused |
-//! | `views::judge`, `search::search_states`, `answers::of` | add | saved files and states must hide no finding in the other files |
+//! | `files_in_doubt::separate_findings` | replace, drop, move, lower | it repeats the assessment without the files in doubt |
+//! | `views::judge`, `search::search_states` | add | saved files and states must hide no finding in the other files |
+//! | `answers::of` | add | it reports why one of the six checks has no result, given all findings so far |
+//! | `odd_ones::find` | mark | the verdict, which comes next, must know which nodes are at fault |
 //! | `garbled::mark_typos` | hide, raise | the verdict, which comes just before, must see each problem in full |
-//! | `stakes::lower`, `unfilled::gather` | lower, join | these too come after the verdict |
+//! | `stakes::lower` | lower | it also comes after the verdict |
+//! | `unfilled::gather` | merge, move, lower | it also comes after the verdict |
+//! | `weigh::explain_warnings` | reword | it only explains the findings that are still warnings |
+//! | `cluster_id_changed::advise_earlier_id` | reword | it needs the findings about a change, which are added here |
+//! | `erases_data::command::hide_repeats` | hide | it also needs the findings about a change |
+//! | `skipped_dotenv::point_to_commands` | add a label | it applies to the findings about a change too |
 //! | `plain_starts::keep_own_faults` | drop | it compares the final findings of all `docker compose` commands |
-//! | `choose::choose` | drop, raise | the user's selection, comments, `--strict` and severities have the last word |
+//! | `choose::choose` | add, drop, merge, lower, raise | the user's selection, comments, `--strict` and `[severity]` apply last |
 //!
-//! Findings about a change have their own passes, and join the others after `unfilled::gather`.
+//! Findings about a change have their own passes, which run between `files_in_doubt::separate_findings` and `views::judge`. Only the
+//! last one runs later, when these findings are added to the others.
 //!
 //! | for a change | may | why here |
 //! |---|---|---|
-//! | `unproven::weigh`, `catching_up::weigh` | drop, lower | they need the pairs of old and new nodes of one cluster |
-//! | `safeguard::try_steps` | reword | it tries the steps of the findings that are left |
-//! | `leave_to_strimzi` | drop | only findings that stay need weighing |
-//! | `lower_changes_of_unused_files`, `lower_provisional_changes`, `lower_changes_of_plain_starts` | drop, lower | the plan and the verdict use the result |
+//! | `unproven::weigh` (in `search.rs`) | drop, lower | it needs the pairs of old and new nodes of one cluster |
+//! | `catching_up::weigh` (in `search.rs`) | lower | it needs those pairs, and the saved state of the cluster |
+//! | `safeguard::try_steps` (in `search.rs`) | reword | it tries the steps of the findings that are left |
+//! | `leave_to_strimzi` | drop | only the findings that remain need to be lowered |
+//! | `lower_changes_of_unused_files` | lower | the plan and the verdict use the result |
+//! | `lower_provisional_changes`, `lower_changes_of_plain_starts` | drop, lower | the plan and the verdict use the result |
+//! | `consequences::mark` | hide | it needs the final severities, and the locations of deleted lines |
 
 use super::consequences::{self, garbled};
 use super::founding::answers::Faults;
@@ -51,10 +67,10 @@ use crate::base::finding::{Sink, refusal};
 use crate::rules::changes::kept_volumes;
 use model::Clusters;
 
-/// What was learnt on the way.
+/// What the assessment has learnt, for the results of the six checks and the verdict.
 pub(super) struct Assessed {
     pub(super) health: Health,
-    /// The broken founding checks, before any doubt.
+    /// The findings that break one of the six checks, before doubts lower them.
     pub(super) suspected: Faults,
     pub(super) unparsed: Unparsed,
 }
@@ -71,7 +87,7 @@ pub(super) fn assess(
         kept_volumes::forget_owners(found, before, cx.model);
     }
 
-    // Blame comes first: doubts add to its advice, and what hides a finding depends on its slip.
+    // Blame comes before weighing: doubts add to its advice, and which finding hides another depends on the blamed value.
     blame::assign(found, cx, clusters, before);
 
     weigh::parked::lower(found, cx);

@@ -1,6 +1,6 @@
-//! The top layer: runs the checks, decides which of their findings count, and makes the report.
+//! The top layer: runs the checks, decides which findings to report and with which severity, and builds the report.
 //!
-//! Start with `examine`.
+//! Start with `examine`, which runs all steps. `assess` lists the passes that add, drop or change findings.
 
 mod assess;
 mod assumed_images;

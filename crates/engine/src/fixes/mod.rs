@@ -1,4 +1,4 @@
-//! What happens to the fixes that rules propose: which are safe, which do harm, and which fit together. Nothing here writes a file.
+//! Reviews the fixes that rules propose: which are safe, which do harm, and which can be applied together. Nothing here writes a file.
 
 mod disk_ids;
 mod harm;

@@ -1,6 +1,7 @@
-//! Which image a container runs, which Kafka release is in it, and what its entrypoint makes of the container.
+//! Kafka's container images: which image a container runs, which Kafka release it contains, and which settings its entrypoint
+//! generates.
 //!
-//! Each image has a file with its [`Facts`], taken from its own scripts, and a row in `IMAGES`.
+//! Each image has a file with its [`Facts`], taken from the image's own scripts, and a row in `IMAGES`.
 
 mod apache;
 mod bitnami;

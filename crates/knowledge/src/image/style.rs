@@ -1,10 +1,10 @@
-//! Whose way of naming variables a container or a variable follows.
+//! Decides which image's naming convention turns environment variables into Kafka settings, such as `KAFKA_NODE_ID` into `node.id`.
 
 use super::variable::{MARKS, prefixes};
 use super::{Facts, IMAGES, apache, bitnami};
 
-/// The image whose variables a container has. For an unknown image, their `names` decide. `None` if they do not become
-/// settings.
+/// The image whose naming convention a container's variables follow. For an unknown image, it is guessed from the variable `names`.
+/// `None` if the variables do not become Kafka settings.
 pub fn of_container<'a>(
     image: &'static Facts,
     names: impl Iterator<Item = &'a str>,
@@ -19,12 +19,13 @@ pub fn of_container<'a>(
         if rest.starts_with("CFG_") {
             return Some(&bitnami::KAFKA);
         }
+        // Clients have `KAFKA_` variables too, so the prefix alone does not show a server.
         is_server |= MARKS.contains(&rest);
     }
     is_server.then_some(usual())
 }
 
-/// The first image with the prefix that the variable `name` has, or else the [`usual`] one.
+/// The first image whose prefix matches the variable `name`, or else the [`usual`] image.
 pub fn of_variable(name: &str) -> &'static Facts {
     let Some(prefix) = prefixes().iter().copied().find(|prefix| name.starts_with(prefix)) else {
         return usual();
@@ -32,7 +33,7 @@ pub fn of_variable(name: &str) -> &'static Facts {
     IMAGES.iter().copied().find(|image| image.prefix == Some(prefix)).unwrap_or(usual())
 }
 
-/// The image whose names apply if nothing points to another one.
+/// The image whose naming convention applies by default: `apache/kafka`.
 pub fn usual() -> &'static Facts {
     &apache::KAFKA
 }

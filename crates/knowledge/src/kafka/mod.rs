@@ -1,6 +1,6 @@
 //! Kafka itself: its releases, its keys and the grammar of its values, independent of any files.
 //!
-//! How settings of different nodes relate is up to `rules`.
+//! The rules in the package `checks` compare the settings of different nodes.
 
 pub mod accepted_values;
 pub mod address;

@@ -1,4 +1,5 @@
-//! Programs that people run beside Kafka: what each of them reads, demands, advertises and creates.
+//! Programs that run next to Kafka, such as Kafka Connect or a UI: which settings each one reads and requires, and what it advertises
+//! and creates.
 //!
 //! [`PROGRAMS`] is a table. To support another program, add a file with its facts and a row. However a program is configured
 //! (variables, options or a file), its settings become one list of keys: `kafka.sasl.enabled`. The tables name these keys, where

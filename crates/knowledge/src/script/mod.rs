@@ -6,6 +6,8 @@
 //! hole. Nothing is executed, and no branch is chosen.
 //!
 //! Syntax errors are left to shellcheck: whatever cannot be parsed is skipped. Here-documents are read on their own.
+//!
+//! [`makefile`] is the only reader of makefiles.
 
 mod argparse;
 mod arithmetic;

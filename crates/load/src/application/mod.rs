@@ -1,6 +1,6 @@
-//! The programs that connect to Kafka: their settings, their files and their code.
+//! Finds the programs that connect to Kafka, and reads their settings, configuration files and source code.
 //!
-//! The steps only read the model, and return what they find. They see all files without their comments.
+//! The steps of this phase only read the model, and return what they find. They see all files with the comments removed.
 
 mod broker_addresses;
 mod built_in;

@@ -1,4 +1,4 @@
-//! What containers run: nodes, clients, known programs and tools.
+//! Works out what each container runs: a Kafka node, a client, a known program or one of Kafka's tools.
 
 mod arguments;
 mod claims;

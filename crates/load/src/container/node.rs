@@ -1,4 +1,5 @@
-//! The node that a container runs, with the settings that its command or its image gives Kafka.
+//! Builds the `Node` for a container that runs a Kafka server, with the settings that Kafka gets from the container's command or from
+//! the image's entrypoint.
 
 use super::config_folder;
 use super::files::{self, config_file, config_mount, server_mount, stays_empty};
@@ -19,7 +20,7 @@ use model::{Entry, Networking, Stack};
 use reading::compose::Problem;
 use reading::container::only_hides_variables;
 
-/// The node that the container runs, if it runs one.
+/// The node that the container runs. `None` if it runs no Kafka server.
 pub(super) fn read(
     reader: &mut Reader<'_>,
     deployment: &Deployment,
@@ -65,7 +66,7 @@ pub(super) fn read(
                 process.name.as_str(),
             )
         }),
-        // Few nodes have more.
+        // Few nodes have more than one cluster id.
         cluster_ids: Vec::with_capacity(1),
         stack: stack(process, at, deployment),
         ..Node::new(&name, process.name.span(), &deployment.folder, image.versions)
@@ -74,7 +75,7 @@ pub(super) fn read(
 
     let found = if run.program == Program::Server || container.is_foreign(run) {
         let is_found = by_own_start(reader, &mut node, container, environment, run);
-        // A script that goes through all variables probably does with them what the vendors' scripts do.
+        // A script that loops over all variables probably converts them to settings, as the vendors' scripts do.
         let script = &run.started.script;
         if node.settings.iter().next().is_none()
             && run.program == Program::Server
@@ -94,7 +95,7 @@ pub(super) fn read(
             gap(process.name.span(), "it has no image, so it only adds to a service in another file")
         });
     }
-    // Pods are meant to differ, and their ids are worked out for each of them.
+    // Kubernetes is left out: its pods are meant to differ, and the id of each pod is worked out separately.
     node.is_written_by_script =
         run.program == Program::Server && !run.script.edits.is_empty() && !deployment.is_kubernetes();
     node.settings.shrink();
@@ -115,7 +116,8 @@ pub(super) fn read(
     Some(node)
 }
 
-/// What is known about its image. A tool is only recognised by its name, which counts for less than the settings or the start of a server.
+/// Identifies the container's image. A tool's image is only recognised by its name, which is weaker evidence than server settings or a
+/// command that starts a server. With those, the image is treated as unknown.
 fn recognise(reader: &mut Reader<'_>, container: &Container<'_>, run: &Run) -> Recognised {
     let by_name = container.image(reader.options_of_process(container.process).images);
     let mut is_server =
@@ -129,7 +131,8 @@ fn recognise(reader: &mut Reader<'_>, container: &Container<'_>, run: &Run) -> R
     }
 }
 
-/// Does it get the file of a server that has its name, or in the place where only Kafka looks? A tool may read such a file, too.
+/// Whether the container mounts a server's property file that names this container, or mounts one where only Kafka looks. Any other
+/// server file proves nothing, because a tool may read it too.
 fn has_own_file(reader: &mut Reader<'_>, container: &Container<'_>) -> bool {
     if image::guess(container.mounts().map(|mount| mount.target.as_str()), std::iter::empty()).is_some() {
         return true;
@@ -145,6 +148,7 @@ fn has_own_file(reader: &mut Reader<'_>, container: &Container<'_>) -> bool {
     named.any(|(host, _)| container.process.endpoints().iter().any(|own| own.host.as_str() == host))
 }
 
+/// The network stack that the container uses: its own, the host's or another container's.
 fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {
     match process.networking() {
         Networking::Own | Networking::Flat | Networking::Bridge(_) | Networking::Isolated(_) => {
@@ -160,7 +164,8 @@ fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {
     }
 }
 
-/// The user's own commands start the server, so it only reads the file and the overrides.
+/// Fills in the settings of a node that the user's own commands start, so that Kafka only reads its property file and the overrides.
+/// Returns whether the container is a node.
 fn by_own_start(
     reader: &mut Reader<'_>,
     node: &mut Node,
@@ -169,7 +174,7 @@ fn by_own_start(
     run: &Run,
 ) -> bool {
     let Some(start) = run.script.starts.last() else {
-        // A program that was not read starts it, probably with the file that the container gets.
+        // A program that kraftlint has not read starts Kafka, probably with the mounted property file.
         let mount = server_mount(reader, container);
         let place = container.words.first().map_or(node.anchor, Text::span);
         if let Some((mount, _)) = &mount {
@@ -206,7 +211,7 @@ fn by_own_start(
     true
 }
 
-/// The image's entrypoint creates the settings.
+/// Fills in the settings that the image's entrypoint generates. Returns whether the container is a node.
 fn by_entrypoint(
     reader: &mut Reader<'_>,
     deployment: &Deployment,
@@ -224,7 +229,7 @@ fn by_entrypoint(
     }
     let is_standard = run.program == Program::Standard || serves == Some(true);
     let speaks = || environment.iter().any(|v| variable::names_server(v.name.as_str()));
-    // An unknown script in an image with all of Kafka's tools: there must be more evidence for a server.
+    // Kafka's images also contain its tools, so an unknown script needs more evidence to be taken for a server.
     let may_be_tool = !is_standard || is_toolbox(deployment, process, facts);
     if may_be_tool && !speaks() && server_mount(reader, container).is_none() {
         return false;
@@ -308,7 +313,8 @@ fn by_entrypoint(
     true
 }
 
-/// Records how much of its container the files show. `is_complete`: all files of its deployment were parsed.
+/// Records whether the files show everything that the node's container gets. `is_complete` says that all files of the deployment were
+/// parsed.
 pub(super) fn note_what_is_shown(node: &mut Node, deployment: &Deployment, run: &Run, is_complete: bool) {
     let (Some(entry), Some(at)) = (&mut node.entry, node.process) else { return };
     entry.complete &= is_complete;
@@ -320,6 +326,7 @@ pub(super) fn note_what_is_shown(node: &mut Node, deployment: &Deployment, run: 
     }
 }
 
+/// The files that configure the container, starting with the file that defines it.
 fn files_of(deployment: &Deployment, container: &Container<'_>) -> Vec<FileId> {
     let process = container.process;
     let mut files = vec![process.file];
@@ -328,7 +335,7 @@ fn files_of(deployment: &Deployment, container: &Container<'_>) -> Vec<FileId> {
         deployment.files.iter().copied().filter(|f| *f != process.file && !deployment.is_kubernetes()),
     );
 
-    // A project may include thousands of files. Of the later ones, only those with its variables are listed.
+    // A project may include thousands of files. After the first four, only list the files that set a variable of this container.
     let later = files.split_off(files.len().min(4));
     let has_variable =
         |file: &FileId| process.environment.iter().any(|variable| variable.name.file() == *file);
@@ -336,7 +343,8 @@ fn files_of(deployment: &Deployment, container: &Container<'_>) -> Vec<FileId> {
     files
 }
 
-/// A pod whose settings come from elsewhere shows nothing of a node. An unknown image needs roles to be one.
+/// Whether a container shows too little to be a node, because its settings come from elsewhere. With an unknown image, only a pod that
+/// has Kafka and sets `process.roles` is a node.
 pub(super) fn is_blank(deployment: &Deployment, process: &Process, node: &Node) -> bool {
     let has_roles = node.settings.get("process.roles").is_some();
     if node.image_known || uses_entrypoint(process.actions()) {
@@ -346,7 +354,8 @@ pub(super) fn is_blank(deployment: &Deployment, process: &Process, node: &Node) 
     !has_roles || !pod.is_some_and(|pod| pod.has_kafka)
 }
 
-/// A service with an anchor and without a node id, whose name says that it is there for others: `x-kafka: &kafka`.
+/// Whether a service is only a template for other services, such as `x-kafka: &kafka`: it has a YAML anchor, a name that says so, and
+/// no node id.
 pub(super) fn is_template(reader: &Reader<'_>, process: &Process, node: &Node) -> bool {
     let name = &process.name;
     let has_anchor = || {

@@ -11,7 +11,7 @@ use crate::shared::prelude::*;
 use model::started::Started;
 use model::{Form, Phase, Topic, Unread};
 
-/// What containers leave for later stages.
+/// What containers leave for later phases.
 #[derive(Default)]
 pub(crate) struct Containers {
     /// Those that are neither a node nor a known client, with their names.

@@ -1,7 +1,7 @@
-//! Collects how each node is deployed and started, for the review of a change.
+//! Collects the side effects of deploying and starting each node, for the review of a change.
 //!
-//! That is what pauses a change, and which commands of a start delete data or are not understood. With one revision, only those that
-//! delete data are collected.
+//! These are the settings that pause a rollout, and the start commands that delete data or are not understood. With only one revision,
+//! only the commands that delete data are collected.
 
 mod commands;
 mod dirs;

@@ -1,6 +1,6 @@
-//! Finds and opens the files below the roots that may define something.
+//! Finds and opens the files below the checked paths that may configure Kafka or its clients.
 //!
-//! An editor's copies are left out here, so that no later stage sees them.
+//! Backup copies that an editor has made are skipped here, so that no later phase sees them.
 
 pub(crate) mod deletions;
 pub(crate) mod reports;

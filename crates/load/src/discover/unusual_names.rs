@@ -87,7 +87,7 @@ fn is_output_of_tool(value: &str) -> bool {
     value.contains(" synonyms={")
 }
 
-/// Lets the later stages read the lookalikes that are finished files, and says why the others are not read.
+/// Lets the later phases read the lookalikes that are finished files, and says why the others are not read.
 pub(super) fn give_roles(reader: &mut Reader<'_>, candidates: &mut [(Candidate, FileId)]) {
     for (candidate, file) in candidates.iter_mut().filter(|(candidate, _)| candidate.role == Role::Lookalike)
     {

@@ -1,7 +1,9 @@
-//! Finds why the files may not show what runs. `platform`, `group` and `size_limits` add the doubts that only they see.
+//! Finds *doubts*: reasons why the running cluster may differ from its files, such as a `kubectl scale` command. `platform`, `select`,
+//! `group`, `size_limits` and `partial_input` add the doubts that only they can see.
 //!
 //! Text without an effect raises no doubt: comments, descriptions, labels, annotations, schemas, and output to the terminal or a log.
-//! Output to another file, a pipe or a variable does. In YAML for unknown tools, only commands, variables and sections for Kafka count.
+//! Output to another file, a pipe or a variable does. In YAML for unknown tools, only commands, variables and sections for Kafka are
+//! considered.
 
 mod assumed;
 mod code;

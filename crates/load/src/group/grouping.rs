@@ -1,9 +1,17 @@
-//! Which nodes form a cluster.
+//! Decides which nodes form a cluster.
 //!
-//! A cluster is complete at the smallest scope (project or file, folder, parent folder …) in which each voter
-//! or bootstrap server has a node. Nodes that do not form a complete cluster anywhere join those with which
-//! they share an entry, or else those beside them (`strays`). Nodes that name no quorum go by their place (`side_by_side`).
-//! Complete clusters are never merged: ten examples in one folder are ten clusters.
+//! `--one-cluster` and each `[[cluster]]` in `kraftlint.toml` take their nodes first, and an operator's nodes are grouped by their
+//! resources. The other nodes are split into sets that never mix, such as different overlays or inventories (`stages`). Within each
+//! set:
+//!
+//! 1. A cluster is complete in the smallest scope (project or file, folder, parent folder …) in which each voter or bootstrap server
+//!    has a node (`Grouper::close`).
+//! 2. The remaining nodes join the nodes with which they share a voter or bootstrap server (`Grouper::join`).
+//! 3. A node that a wrong voter or a repeated id has cut off joins the nodes next to it (`strays`).
+//! 4. Nodes that name no quorum are grouped by the location of their files (`side_by_side`).
+//!
+//! Property files that may be unused are added last (`beside_containers`). Complete clusters are never merged: ten examples in one
+//! folder are ten clusters.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -26,9 +34,9 @@ const ALONE: &str = "no other node shares its quorum";
 /// The nodes that are only in their clusters by a guess.
 #[derive(Default)]
 pub(crate) struct Guesses {
-    /// They name no quorum, or only containers, and are side by side with the others.
+    /// Nodes that name no quorum, or only containers, and were grouped because their files are next to each other.
     pub(crate) side_by_side: Vec<NodeRef>,
-    /// They list the same voter as the others. Each group would otherwise be a cluster of its own.
+    /// Groups of nodes that joined a cluster because they list the same voter. Each group would otherwise be a cluster of its own.
     pub(crate) by_voter: Vec<Vec<NodeRef>>,
 }
 
@@ -46,7 +54,7 @@ pub(crate) fn group(
     let is_among = |at: &NodeRef, is_wanted: &dyn Fn(&FileId) -> bool| {
         model.node(*at).is_some_and(|node| node.process.is_none() && is_wanted(&node.anchor.file))
     };
-    // These repeat the containers, so they stay apart from them whatever the user declares.
+    // These property files describe the containers' cluster a second time, so they stay separate whatever the user declares.
     let second = Vec::from_iter(
         free.extract_if(.., |at| is_among(at, &|file| selected.in_second_cluster.contains(file))),
     );
@@ -75,7 +83,7 @@ pub(crate) fn group(
     let member = |n: &NodeRef| model.nodes.get(*n)?.member.as_deref();
     let (operated, mut free): (Vec<NodeRef>, Vec<NodeRef>) =
         free.into_iter().partition(|n| member(n).is_some());
-    // A file that may be unused has no say in how the other nodes are grouped, or what their cluster is called.
+    // A file that may be unused must not affect how the other nodes are grouped, or what their cluster is called.
     let in_doubt = Vec::from_iter(
         free.extract_if(.., |at| is_among(at, &|file| selected.containers.contains_key(file))),
     );
@@ -117,6 +125,7 @@ pub(crate) fn group(
         }));
     }
     clusters.order_by_key(|c| c.nodes.first().copied());
+    // Cluster names must be unique in a run.
     let mut seen: HashMap<String, usize> = HashMap::default();
     for cluster in &mut clusters {
         let count = seen.entry(cluster.name.clone()).or_insert(0);
@@ -128,7 +137,7 @@ pub(crate) fn group(
     (clusters.into(), guesses)
 }
 
-/// Nodes that the user has put together, by the stages that they have several of.
+/// Splits nodes that the user has declared as one cluster by their Compose stage. If there is only one stage, its name is left empty.
 fn by_stage(model: &Model, nodes: Vec<NodeRef>) -> impl Iterator<Item = (&str, Vec<NodeRef>)> {
     let has_several = distinct(nodes.iter().map(|node| compose_stage(model, *node))).len() > 1;
     let mut stages = Groups::default();
@@ -138,6 +147,7 @@ fn by_stage(model: &Model, nodes: Vec<NodeRef>) -> impl Iterator<Item = (&str, V
     stages.into_iter()
 }
 
+/// The name of the node's Compose stage, or an empty string.
 fn compose_stage(model: &Model, node: NodeRef) -> &str {
     model.node(node).and_then(|node| Stage::of(model, node)).map_or("", |stage| &stage.name)
 }
@@ -155,7 +165,7 @@ fn add_reasons(cluster: &mut Cluster, model: &Model, selected: &Selected) {
     }
 }
 
-/// The nodes that the caller keeps apart.
+/// Splits the nodes by the setup that the caller has assigned to their files. Files on a disk all have the same, empty setup.
 fn setups(
     model: &Model,
     free: Vec<NodeRef>,
@@ -170,8 +180,10 @@ fn setups(
     setups.into_values()
 }
 
-/// The nodes of each release, overlay, inventory or variant, and those of each step of a migration, if several hosts have a folder for it: `host1/step-2` and
-/// `host2/step-2`. All other nodes come first.
+/// Splits the nodes into sets that never share a cluster: one for each Helm release, overlay, inventory, variant or Compose stage.
+///
+/// Each step of a migration is also a set, if several hosts have a folder for it: `host1/step-2` and `host2/step-2`.
+/// The nodes that belong to none of these come first.
 fn stages(model: &Model, free: Vec<NodeRef>, selected: &Selected) -> impl Iterator<Item = Vec<NodeRef>> {
     let nodes = &model.nodes;
     let folder =
@@ -196,7 +208,7 @@ fn stages(model: &Model, free: Vec<NodeRef>, selected: &Selected) -> impl Iterat
     stages.into_values()
 }
 
-/// The release or overlay that has made its pod, or the ConfigMap that is all that is known of it.
+/// The Helm release or overlay that produced the node's pod, or its ConfigMap if nothing else is known about the node.
 fn maker<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
     match model.deployment_of(node.process) {
         Some(deployment) => deployment.maker(),
@@ -205,7 +217,8 @@ fn maker<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
     }
 }
 
-/// The hosts in `broker/` and those in `controller/` are not alternatives.
+/// The path of an inventory without the folders that name a role, because the hosts in `broker/` and in `controller/` are not
+/// alternatives.
 fn without_roles(inventory: &str) -> Vec<&str> {
     let is_role = |folder: &str| {
         ["broker", "controller"].contains(&folder.trim_start_matches("kafka-").trim_end_matches('s'))
@@ -213,7 +226,8 @@ fn without_roles(inventory: &str) -> Vec<&str> {
     inventory.split('/').filter(|folder| !folder.is_empty() && !is_role(folder)).collect()
 }
 
-/// The inventories with several clusters whose voters are unknown: controllers in different groups have the same id.
+/// The inventories that contain several clusters whose voters are unknown. The evidence is that controllers in different groups have
+/// the same id.
 fn divided_inventories(model: &Model) -> HashSet<&String> {
     let mut controllers: HashMap<&String, Vec<&Node>> = HashMap::default();
     for node in model.nodes.iter() {
@@ -234,7 +248,7 @@ fn repeat_id_across_groups(nodes: &[&Node]) -> bool {
     ids.any(|(host, id)| *groups.entry(id).or_insert(&host.groups) != &host.groups)
 }
 
-/// Each of them expects as many controllers as there are, so a repeated id is a fault.
+/// Whether each controller lists as many voters as there are controllers. A repeated id is then a mistake, not a second cluster.
 fn fill_one_quorum(controllers: &[&Node]) -> bool {
     let entries = |node: &Node| Some(list::filled(quorum::list(node)?.slice()).count());
     controllers.iter().all(|node| entries(node) == Some(controllers.len()))
@@ -257,14 +271,18 @@ fn name(model: &Model, nodes: &[NodeRef], root_name: &str) -> String {
     if common.is_empty() { root_name.to_owned() } else { common.to_owned() }
 }
 
+/// Merges nodes into groups, which become the clusters. Each node starts as a group of its own.
 struct Grouper<'m> {
     all: Nodes<'m>,
-    /// The group of each node: the first node in it. Only merged groups are stored.
+    /// The group of each node, identified by the group's first node, its *root*.
     group: Table<NodeRef, NodeRef>,
+    /// The nodes of each group, by its root. Only merged groups are stored.
     members: HashMap<NodeRef, BTreeSet<NodeRef>>,
+    /// The roots of the groups that are complete clusters.
     closed: HashSet<NodeRef>,
-    /// Groups with a broker.
+    /// The roots of the groups that have a broker.
     serving: HashSet<NodeRef>,
+    /// Why the nodes of each group belong together, for display.
     evidence: HashMap<NodeRef, String>,
     /// How often groups were changed.
     changes: usize,
@@ -288,6 +306,7 @@ impl<'m> Grouper<'m> {
         }
     }
 
+    /// Runs both passes over the `free` nodes, each from the smallest scope to the largest.
     fn run(&mut self, free: &[NodeRef]) {
         let scopes = Scopes::of(self.all, free);
         for pass in [Grouper::close, Grouper::join] {
@@ -299,6 +318,7 @@ impl<'m> Grouper<'m> {
         }
     }
 
+    /// Turns the groups of the `free` nodes into clusters.
     fn finish(&mut self, free: &[NodeRef]) -> Vec<Cluster> {
         let mut roots = Groups::default();
         for n in free {
@@ -316,6 +336,7 @@ impl<'m> Grouper<'m> {
         self.group.get(node).copied().unwrap_or(node)
     }
 
+    /// All nodes in the group of `node`.
     fn of(&self, node: NodeRef) -> BTreeSet<NodeRef> {
         let root = self.root(node);
         self.members.get(&root).cloned().unwrap_or_else(|| BTreeSet::from([node]))
@@ -325,6 +346,7 @@ impl<'m> Grouper<'m> {
         self.closed.contains(&self.root(node))
     }
 
+    /// Makes `nodes` one group, and records the reason and whether the group is complete.
     fn persist(&mut self, nodes: BTreeSet<NodeRef>, why: String, closed: bool) {
         let Some(root) = nodes.first().copied() else { return };
         self.changes += 1;
@@ -405,8 +427,8 @@ impl<'m> Grouper<'m> {
             let given = Given::by(self.all, &part);
             let mut lacks = false;
             let mut whole = Whole::new(part.clone());
-            // A node in an incomplete cluster may belong with one that seemed complete on its own, because it
-            // was a majority: they share an address.
+            // A node in an incomplete cluster may belong to a group that seemed complete on its own, because that group was a majority.
+            // The evidence is a shared address.
             for entry in part.iter().flat_map(|n| self.all.entries(*n)).filter(|e| !given.answers(e)) {
                 lacks = true;
                 if shut.is_empty() {

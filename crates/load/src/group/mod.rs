@@ -1,7 +1,7 @@
-//! Which nodes form a cluster, and what belongs to it.
+//! Decides which nodes form a cluster (`grouping`), and which clients, topics and commands belong to each cluster (`assign`).
 //!
-//! A cluster is complete, or *closes*, in the smallest of the `scopes` that has a node for every voter. Other nodes join those with
-//! the same voters, or, with a doubt, those beside them.
+//! A cluster is complete, or *closes*, in the smallest project, file or folder (`scopes`) that has a node for every voter. The
+//! remaining nodes join nodes with the same voters. Failing that, they may join the nodes next to them, and a doubt records that guess.
 
 pub(crate) mod assign;
 mod beside_containers;

@@ -1,4 +1,4 @@
-//! Nodes and programs that run without a container: property files, scripts and units.
+//! Finds the nodes and programs that run without a container, from property files, scripts and systemd units.
 
 mod copied;
 mod embedded;

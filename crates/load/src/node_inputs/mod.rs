@@ -1,6 +1,6 @@
-//! Collects everything that reaches each node, for a plan to compare.
+//! Collects everything that reaches each node, such as variables, files and manifest fields, so that a plan can compare two revisions.
 //!
-//! Whatever is written counts, and takes a restart. Each platform only lists the exceptions.
+//! By default, every written value is an input, and changing it requires a restart. Each platform only lists the exceptions.
 
 mod bitnami;
 mod container;

@@ -1,6 +1,6 @@
-//! Each place that sets roles or voters is part of a node, or it is named.
+//! A safety net: reports each line that sets roles or voters, but has not become part of a node.
 //!
-//! This stage does not trust the others: it searches the containers and the files again, and subtracts what the model has. So it also
+//! This phase does not trust the others: it searches the containers and the files again, and subtracts what the model has. So it also
 //! finds a node that was dropped for a reason that nobody has thought of.
 
 mod checked;

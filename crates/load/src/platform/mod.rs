@@ -1,4 +1,4 @@
-//! What runs where. Each platform turns its files into deployments.
+//! Works out what runs where: turns the files of Compose, Kubernetes, Ansible, `docker run` and CI workflows into deployments.
 
 pub(crate) mod ansible;
 pub(crate) mod base_images;

@@ -1,9 +1,10 @@
-//! Works out what each Compose project with nodes is called where it runs, and whether that is a guess.
+//! Works out the project name under which each Compose project with nodes runs, and whether that name is a guess.
 //!
-//! It is a guess if no command shows the folder, if an env file could not be read, if the commands disagree, or if it comes from
-//! the `dest` of an Ansible template. No advice has such a name. A new `name:` that matches it makes the plan uncertain.
+//! The name is a guess if no command shows the folder, if an env file could not be read, if the commands disagree, or if it comes from
+//! the `dest` of an Ansible template. Advice never uses a guessed name. A new `name:` that matches a guessed name makes the plan
+//! uncertain.
 //!
-//! This only runs if two revisions are compared.
+//! This phase only runs if two revisions are compared.
 
 mod scripts;
 mod sites;

@@ -1,10 +1,11 @@
-//! Which Kafka release a node runs: the evidence in the files, strongest first, with its place.
+//! Works out which Kafka release a node runs, and records the evidence with its location, strongest first.
 //!
-//! `--kafka-version`, the image's tag, a Dockerfile and paths name the release directly. Only if all of these
-//! are missing, keys and values that not every release knows decide, and then the other nodes of the cluster. A
-//! key that contradicts a direct statement is a finding (KL502, KL504), not evidence.
+//! `--kafka-version`, the image's tag, a Dockerfile and paths name the release directly. Without any of these, the release is inferred
+//! from keys and values that only some releases know, and then from the other nodes of the cluster. A key that contradicts a directly
+//! named release is a finding (KL502, KL504), not evidence.
 //!
-//! In paths, variables and tags of unknown images, an unknown patch release only counts from 3.9 on: `3.3.8` is probably another program.
+//! In paths, variables and tags of unknown images, an unknown patch release is only accepted from 3.9 on: `3.3.8` is probably the
+//! version of another program.
 
 mod before_kraft;
 mod downloads;

@@ -1,10 +1,14 @@
-//! The finished `server.properties` and `meta.properties` of running nodes, which the user has saved in `kraftlint-nodes/NODE/`.
+//! Reads the `server.properties` and `meta.properties` that the user has copied from running nodes to `kraftlint-nodes/NODE/`.
 //!
-//! Such a folder speaks for its *home*: the folder that contains it, with all that is below. A `saved` node that `matching` finds
-//! in the model completes that node (`merge`). The others become nodes of their own, and `replace` those that were only known in
-//! part. In the end, the `gaps` that they close are dropped. With two revisions, `edits` finds the saved files that are out of date.
+//! A `kraftlint-nodes` folder applies to its *home*: the folder that contains it, and everything below.
 //!
-//! `is_finished` tells whether such a file has filled in the settings of a node.
+//! 1. `saved` reads the saved nodes, and `matching` looks for each of them in the model.
+//! 2. A saved node with a match fills in the settings of that node (`merge`).
+//! 3. The other saved nodes are added to the model, and replace the nodes that were only partly known (`replace`).
+//! 4. The gaps that the saved files close are dropped (`gaps`).
+//! 5. If two revisions are compared, `edits` finds the saved files that are out of date.
+//!
+//! `model::is_finished` tells whether a saved file has filled in the settings of a node.
 
 mod edits;
 mod gaps;
@@ -44,7 +48,7 @@ enum Covers {
 }
 
 impl Homes {
-    /// Takes the saved files out of `found`, so that no other stage makes a node of them.
+    /// Takes the saved files out of `found`, so that no other phase makes a node of them.
     pub(crate) fn take(reader: &mut Reader<'_>, found: &mut Found, view: View) -> Homes {
         let mut homes = Homes::default();
         found.files.retain(|(candidate, file)| {

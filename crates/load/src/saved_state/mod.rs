@@ -1,4 +1,4 @@
-//! Reads each saved state, and gives it to its cluster.
+//! Reads the saved output of Kafka's tools (`--state`), and attaches each state to its cluster.
 //!
 //! A node is matched to a broker by its advertised listeners, then by its id or its Strimzi pool. A dedicated controller may be
 //! missing even with `--strict`, because the tools cannot always ask it. A list that is cut exactly between two topics is only

@@ -1,13 +1,15 @@
-//! Decides which of the files with a server's settings run.
+//! Decides whether a file with Kafka server settings is used, or is a sample, a backup or a variant.
 //!
-//! The first of these that applies decides. Names only break ties.
+//! The first case that applies decides. File names only break ties. A file that is *set aside* gives no node.
 //!
-//! 1. The user names the file, or a script or unit uses it (`uses`): it runs.
-//! 2. It was saved from the `logs`, or is one of Kafka's `samples` and does not fit the edited files beside it: it is set aside.
-//! 3. It is named like a copy: it runs if the cluster needs it, and is set aside otherwise (`copies`).
-//! 4. It only has a few lines, and is not called like a property file: nothing is missing from it (`excerpts`).
-//! 5. It sets up the node of another file in another way: it is checked by itself (`variants`).
-//! 6. It lies beside containers, and seems to be `unused`: `beside_containers` says whether it is set aside, or checked with a doubt.
+//! 1. The user names the file, or a script or systemd unit uses it (`uses`): it is used.
+//! 2. The file was saved from a log (`logs`), or is one of Kafka's samples and does not fit the edited files next to it (`samples`): it
+//!    is set aside.
+//! 3. The file is named like a copy (`copies`): it is used if the cluster needs it, and is set aside otherwise.
+//! 4. The file only has a few lines, and is not named like a property file (`excerpts`): no setting is reported as missing from it.
+//! 5. The file configures the node of another file in another way (`variants`): it is checked separately.
+//! 6. The file is next to containers, and nothing seems to run it (`unused`): the table in `beside_containers` says whether it is set
+//!    aside, or checked with a doubt.
 
 mod beside_containers;
 mod contradictions;
@@ -32,7 +34,7 @@ use model::file_note::FileNote;
 use model::inferred::{Contradiction, Inferred, SetAside};
 use servers::{Server, Servers, Verdict};
 
-/// What the later stages need to know of the decisions.
+/// What the later phases need to know of the decisions.
 #[derive(Default)]
 pub(crate) struct Selected {
     /// Why a file is a node, or why it is apart from the others, if that is not plain.
@@ -191,7 +193,7 @@ impl Selected {
         self.set_aside.iter().map(|file| file.place.file)
     }
 
-    /// The files that are still set aside once all stages have left their `notes`. A container may have mounted one.
+    /// The files that are still set aside once all phases have left their `notes`. A container may have mounted one.
     pub(crate) fn take_unused(&mut self, sources: &Sources, notes: &[FileNote]) -> Vec<SetAside> {
         let is_used = |name: &str| {
             let position = notes.binary_search_by(|note| note.path.as_str().cmp(name));

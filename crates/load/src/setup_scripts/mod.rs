@@ -1,5 +1,6 @@
-//! What scripts and units do on the machines of nodes. The files rarely say where a script runs, so this is the likely
-//! reading, and no error may rest on it.
+//! Infers what scripts and systemd units do on the machines of nodes, such as formatting storage or setting up a firewall.
+//!
+//! The files rarely say where a script runs. So the result is only likely, and no error may depend on it.
 
 pub(crate) mod directory_ids;
 mod drawn_ids;

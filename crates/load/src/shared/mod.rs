@@ -1,4 +1,5 @@
-//! What all parts of loading need: the reader, and the forms that occur in many kinds of files.
+//! Code that several phases of loading use: the `Reader`, which opens and parses each file once, and helpers for constructs that occur
+//! in many kinds of files.
 
 pub(crate) mod addresses;
 pub(crate) mod assumed;

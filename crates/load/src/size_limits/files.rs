@@ -6,7 +6,7 @@ use crate::shared::prelude::*;
 use crate::unread::open_where;
 use reading::source::role_of;
 
-/// Opens the files with a limit that no other stage has needed.
+/// Opens the files with a limit that no other phase has needed.
 pub(super) fn open(reader: &mut Reader<'_>, model: &Model) {
     let is_wanted = |file: &str| {
         by_name::may_have_settings(file) || by_name::dockerfile_variant(path::file_name(file)).is_some()

@@ -1,7 +1,8 @@
-//! The limits on the size of messages that no client, topic or broker of a cluster is known to get.
+//! Finds message size limits that are not among the known settings of any client, topic or broker.
 //!
-//! They are found by their names, in any format or language. A number that is probably a producer's goes to each
-//! cluster that it may reach, with a guess. Any other limit can only keep the check from holding.
+//! These limits are found by their names, in any format or language. A number that is probably a producer's limit is compared with each
+//! cluster that the producer may reach, and is marked as a guess. Any other limit gives no finding, but can keep the check of message
+//! sizes from passing.
 
 mod builds;
 mod clues;

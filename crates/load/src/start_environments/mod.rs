@@ -1,4 +1,5 @@
-//! Works out which variables and profiles each start gives to a Compose project with nodes, for the commands that kraftlint prints.
+//! Works out which variables and profiles each `docker compose up` passes to a project with nodes. The commands that kraftlint prints
+//! need to pass them too.
 
 mod collector;
 mod routes;

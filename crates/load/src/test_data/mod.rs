@@ -1,4 +1,4 @@
-//! Finds the data of unit tests: files in a folder for such data that nothing starts or applies.
+//! Finds test fixtures: files in a folder for test data that nothing starts or applies.
 
 mod folder;
 mod starters;

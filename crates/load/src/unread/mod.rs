@@ -1,6 +1,7 @@
-//! Whatever looks like a Kafka deployment, but gave no node or only a part of one. "No findings" says nothing about it, so it is named.
+//! Finds what looks like a Kafka deployment, but gave no node or only a part of one. It is reported, because a run without findings
+//! says nothing about it.
 //!
-//! Each form is recognised by a few signs, after all readers had their turn.
+//! Each kind of deployment is recognised by a few markers, after all readers have run.
 
 pub(crate) mod comments;
 mod env_files;

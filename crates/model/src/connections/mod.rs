@@ -1,8 +1,8 @@
-//! Who connects to whom: the programs that ask for a broker, the listener that answers each of them, and where the brokers send it from
-//! there.
+//! Connections from clients to brokers: which programs connect to a bootstrap server, which listener answers, and which addresses the
+//! brokers then advertise to them.
 //!
-//! A client connects to a bootstrap server, is told what every broker advertises for the listener that answered, and goes on there. So
-//! the first connection may work although all others fail.
+//! A client first connects to a bootstrap server, and gets the address that each broker advertises for the listener that answered. It
+//! then connects to those addresses. So the first connection may work although all later ones fail.
 
 mod answer;
 pub mod audience;

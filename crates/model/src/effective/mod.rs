@@ -1,4 +1,4 @@
-//! The values that programs really run with, and how they differ between two models. It does not judge a difference.
+//! The effective settings of programs, and how they differ between two models. Other code decides whether a difference matters.
 
 mod programs;
 

@@ -57,7 +57,7 @@ impl Model {
         self.deployments.iter().filter_map(Deployment::resources)
     }
 
-    /// Those for Strimzi. They find each other by names, also in other deployments.
+    /// The Strimzi resources of all deployments. They refer to each other by name, also across deployments.
     pub fn strimzi(&self) -> impl Iterator<Item = &Strimzi> + Clone {
         self.kubernetes().map(|resources| &resources.strimzi)
     }
@@ -82,7 +82,7 @@ impl Model {
         self.deployments.get(at.deployment)?.pod_of(at)
     }
 
-    /// Is it made of the values for Bitnami's chart?
+    /// Whether the node was derived from the values for Bitnami's chart.
     pub fn is_from_values(&self, node: &Node) -> bool {
         let maker = self.deployment_of(node.process).and_then(|deployment| deployment.maker());
         maker.is_some() && self.bitnami_releases.iter().any(|release| release.folder.as_deref() == maker)
@@ -93,12 +93,12 @@ impl Model {
         self.resources_of(node).is_some()
     }
 
-    /// Do the manifests of one folder have this node and this program?
+    /// Whether the node is a pod, and the program is in the same Kubernetes deployment.
     pub fn are_pods(&self, node: &Node, program: ProcessRef) -> bool {
         self.is_pod(node) && node.process.is_some_and(|at| at.deployment == program.deployment)
     }
 
-    /// A broker among the pods of the nearest folder that has any, going up.
+    /// A broker pod in `folder`, or else in the nearest folder above it that has one.
     pub fn broker_pod_near(&self, folder: &str) -> Option<&Node> {
         self.node(*path::upwards(folder).find_map(|folder| self.index().brokers.get(folder))?)
     }
@@ -118,7 +118,7 @@ impl Model {
         self.index().machine_ports.contains(&port)
     }
 
-    /// The policies that may be applied together with a node.
+    /// The network policies that may be applied together with a node.
     pub fn network_policies<'m>(&'m self, node: &'m Node) -> impl Iterator<Item = &'m NetworkPolicy> {
         self.resources_with_policies(node).flat_map(|resources| &resources.network_policies)
     }
@@ -134,7 +134,7 @@ impl Model {
             .filter_map(Deployment::resources)
     }
 
-    /// The cluster of Strimzi that this node belongs to.
+    /// The Strimzi cluster that this node belongs to.
     pub fn strimzi_cluster(&self, node: &Node) -> Option<&StrimziCluster> {
         let (first, all) = (node.member.as_ref()?.first, &self.resources_of(node)?.strimzi.clusters);
         all.get(all.binary_search_by_key(&first, |cluster| cluster.node).ok()?)

@@ -1,4 +1,4 @@
-//! What only Kubernetes has.
+//! The parts of the model that only exist on Kubernetes: pods, Services, volumes, network policies, charts and operators.
 
 pub(crate) mod admission;
 pub(crate) mod bitnami;

@@ -1,9 +1,9 @@
 //! The links between the nodes of a cluster: what happens when one connects to a controller, or to a broker.
 //!
-//! The address decides the way. A container's name on a shared network leads to its own ports. A machine's
-//! address leads through a published port or a firewall, also for a neighbour in the same file.
+//! The address determines the route. A container's name on a shared network leads to its own ports. A machine's
+//! address leads through a published port or a firewall, even for another service in the same file.
 //!
-//! Rules word the barriers, and the answers, the verdict and the pictures read the same links.
+//! The rules, the six checks, the verdict and `kraftlint graph` all read the same links.
 
 pub mod asked;
 mod follow;

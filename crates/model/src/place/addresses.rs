@@ -10,13 +10,14 @@ use crate::tables::{Cluster, Model};
 use knowledge::kafka::address;
 
 impl Model {
-    /// The nodes that claim the outside address `host` (lower case).
+    /// The nodes that claim the outside address `host` (lower case): they advertise it, bind to it, or are in a folder named after it.
     pub fn claimed(&self, host: &str) -> &[NodeRef] {
         self.places.claims.get(host).map_or(&[], Vec::as_slice)
     }
 
-    /// The broker that a container means with a private IP address and a port that its own project publishes. Only if that listener
-    /// advertises localhost: another address would show where the broker really is.
+    /// The broker that a container reaches with a private IP address and a port that its own project publishes.
+    ///
+    /// This only applies if that listener advertises localhost: any other address would show where the broker really is.
     pub fn behind_own_host(&self, from: ProcessRef, host: &str, port: u16) -> Option<&Node> {
         host.parse::<Ipv4Addr>().ok().filter(|ip| ip.is_private() && self.claimed(host).is_empty())?;
         self.nodes_of(from.deployment).find(|node| {

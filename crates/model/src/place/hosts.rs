@@ -16,7 +16,7 @@ use reading::hash::HashSet;
 use reading::source::{FileId, path};
 
 impl Model {
-    /// What people call the host of a node; `None` if the files do not show it, as for a pod.
+    /// The name of a node's host, for display; `None` if the files do not show it, as for a pod.
     pub fn host_label(&self, node: &Node) -> Option<String> {
         match &node.stack {
             _ if self.is_pod(node) || node.member.is_some() => None,

@@ -19,12 +19,12 @@ impl Model {
         self.deployments.get(at.into()?.deployment)
     }
 
-    /// Who starts a process. What is no process runs on a host.
+    /// The platform that starts a process. Without a process, this is [`Platform::Host`].
     pub fn platform(&self, at: impl Into<Option<ProcessRef>>) -> &Platform {
         self.deployment_of(at).map_or(&Platform::Host, |deployment| &deployment.platform)
     }
 
-    /// The process that `at` refers to, to change it.
+    /// Like [`Model::process`], but mutable.
     pub fn process_mut(&mut self, at: ProcessRef) -> Option<&mut Process> {
         self.deployments.get_mut(at.deployment)?.processes.get_mut(at.process)
     }
@@ -49,7 +49,7 @@ impl Model {
             .then_some(ProcessRef { deployment, process: first.process? })
     }
 
-    /// The name of whoever runs a tool.
+    /// The name of the container or script that runs a tool.
     pub fn runner<'m>(&'m self, tool: &'m Tool) -> &'m str {
         match (&tool.name, &tool.runner) {
             (Some(name), _) | (None, Runner::Script { name, .. }) => name,

@@ -109,14 +109,14 @@ impl Model {
         Resolved::Outside(host)
     }
 
-    /// What answers behind an endpoint.
+    /// The node or service that runs as this process of the deployment.
     pub(super) fn behind(&self, deployment: DeploymentRef, process: Option<usize>) -> Resolved<'_, 'static> {
         let node = process.and_then(|process| self.node_of(ProcessRef { deployment, process }));
         node.map_or(Resolved::OtherService, Resolved::Node)
     }
 
-    /// Does the voter `host` only name containers of other setups? A list with several containers of the node's own project cannot mean those
-    /// of a project that has one of these names, too.
+    /// Whether the voter `host` only names containers of other setups. If a voter list names several containers of the node's own
+    /// project, it cannot refer to another project that also has one of these names.
     pub fn is_of_other_setup(&self, node: &Node, host: &str) -> bool {
         if host.contains('.') {
             return false;
@@ -139,8 +139,8 @@ impl Model {
                 .all(|other| self.node(*other).and_then(|other| other.process).is_some_and(has_same_name))
     }
 
-    /// The node of the same project that is called `host`, but only on networks that `from` does not use, so
-    /// that it cannot resolve the name.
+    /// The node of the same project that is called `host`, if it is only on networks that `from` does not use. `from` then cannot
+    /// resolve the name.
     pub fn out_of_reach(&self, from: ProcessRef, host: &str) -> Option<&Node> {
         let own = self.process(from)?;
         let called = self.places.deployments.get(from.deployment)?.called(&address::lower(host));
@@ -173,14 +173,14 @@ impl Model {
         self.deployments.get(at.deployment)?.namespace.as_deref()
     }
 
-    /// The namespace that a pod has to add to `host`, a name of this node, because it is in another one itself.
+    /// The namespace that the pod `from` must add to `host`, a name of `node`, because the two are in different namespaces.
     pub fn missing_namespace(&self, from: ProcessRef, node: &Node, host: &str) -> Option<&str> {
         let (own, other) = (self.namespace(from)?, self.namespace(node.process?)?);
         (own != other && !host.split('.').skip(1).any(|part| part == other)).then_some(other)
     }
 
-    /// Is `host` (lower case) a name that is not defined in this project and not claimed by a node of another
-    /// one? Other variants of the same stack do not count.
+    /// Whether `host` (lower case) is neither defined in this project nor claimed by a node of another project. Other variants of the
+    /// same stack are ignored.
     pub fn is_nobodys(&self, deployment: DeploymentRef, host: &str) -> bool {
         let Some(names) = self.places.deployments.get(deployment) else { return false };
         let is_elsewhere = |node: &Node| match node.process.map(|at| at.deployment) {

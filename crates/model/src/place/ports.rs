@@ -27,15 +27,14 @@ impl Model {
         matches!(self.through(to, port), Through::Direct | Through::To(..))
     }
 
-    /// Where `port` of the host of node `to` leads. If there are several entries, one that is open to other
-    /// hosts counts.
+    /// Where `port` on the host of node `to` leads. If several entries publish the port, one that is open to other hosts is preferred.
     pub fn through(&self, to: &Node, port: u16) -> Through<'_> {
         self.through_unless(to, port, &|process| {
             process.instance.ports_incomplete || process.instance.ports.iter().any(|p| p.published_unknown)
         })
     }
 
-    /// The same. If no known entry has the port, `is_unclear` says whether another one may have it.
+    /// Like [`Model::through`]. If no known entry has the port, `is_unclear` says whether an unknown entry may have it.
     pub(super) fn through_unless(
         &self,
         to: &Node,
@@ -96,7 +95,8 @@ impl Model {
         out
     }
 
-    /// Its fixed address on an external network may be on the hosts' own. That only matters if it is used.
+    /// Whether others may connect to the container's fixed address on an external network, which may be the hosts' own network. That
+    /// only matters if the node uses this address.
     fn may_be_asked_directly(&self, at: ProcessRef, process: &Process, network: &str) -> bool {
         let Some(fixed) = process.instance.address_on(network) else { return false };
         let Some((node, fixed)) = self.node_of(at).zip(fixed.known()) else { return true };

@@ -145,7 +145,7 @@ impl fmt::Display for DataDir<'_> {
 }
 
 impl Model {
-    /// The directories of a node, each once; none if they are unknown.
+    /// The data directories of a node, without duplicates. Empty if they are unknown.
     pub fn data_dirs<'m>(&'m self, node: &'m Node) -> Vec<DataDir<'m>> {
         let mut all = with_relative(node).unwrap_or_default();
         let has_own =
@@ -164,7 +164,7 @@ impl Model {
         located.collect()
     }
 
-    /// Does a disk certainly keep data of this node?
+    /// Whether the node certainly has data on a persistent disk.
     pub fn keeps_data(&self, node: &Node) -> bool {
         match &node.member {
             Some(member) => member.keeps_data,

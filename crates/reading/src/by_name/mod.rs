@@ -1,6 +1,9 @@
-//! What a path suggests: a host, a stage, a backup, a script, source code or a test.
+//! What the name of a file or folder suggests: a host, a stage, a backup, a script, source code or a test.
 //!
-//! A name proves nothing. It may break a tie or make a finding less sure, and the help or `--show-files` then says so.
+//! Lists of file names belong here, so that no two modules disagree about a name. A test in
+//! `testcases/harness/invariants/source_code.rs` enforces that for the packages `model`, `load` and `checks`.
+//!
+//! A name proves nothing. It may break a tie or make a finding less certain, and the help text or `--show-files` then says so.
 
 mod copies;
 mod endings;

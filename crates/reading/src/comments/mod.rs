@@ -1,4 +1,4 @@
-//! The comments of any file, for readers that look into a format which has no parser here.
+//! Finds the comments in a file of any format, for readers that search a format without parsing it.
 
 pub mod directive;
 pub mod template;

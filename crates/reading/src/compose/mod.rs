@@ -1,7 +1,7 @@
-//! Compose projects: which files one `docker compose` call reads, and the resulting services.
+//! Compose projects: which files one `docker compose` command reads, and the resulting services.
 //!
-//! The reference is compose-go v2.16.2. What an image makes of a service's environment is up to `image`, and
-//! what to report is up to `rules`. A [`Project`] is what could be read, together with its [`Problem`]s.
+//! The reference is compose-go v2.16.2. A [`Project`] is what could be read, together with its [`Problem`]s. `knowledge::image` decides
+//! what an image does with a service's environment, and the rules decide what to report.
 
 // What others see, and the user's options.
 mod options;

@@ -1,4 +1,4 @@
-//! The scalars of one compose file as strings, with variables replaced.
+//! Converts the YAML scalars of one Compose file to [`Text`]s, with variables interpolated and spans kept.
 
 use std::rc::Rc;
 
@@ -21,7 +21,7 @@ pub(super) struct Scope {
     pub(super) variables: Rc<Variables>,
 }
 
-/// A file in a scope.
+/// A parsed Compose file, with the scope in which its values are interpolated.
 #[derive(Clone)]
 pub(super) struct Values {
     pub(super) file: Rc<Parsed>,
@@ -65,7 +65,7 @@ impl Values {
             && self.file.source(self.tree().span(id)).starts_with("{{")
     }
 
-    /// The path of `$PWD/…` if Compose is started in the project's folder, as is usual.
+    /// Resolves a path written as `$PWD/…`, assuming that Compose is started in the project's folder, as is usual.
     pub(super) fn below_working_directory(&self, text: &Text) -> Option<String> {
         let rest = text.as_str().strip_prefix(HOLE)?.strip_prefix('/').filter(|rest| !rest.contains(HOLE))?;
         let written = self.file.source(text.span());
@@ -80,6 +80,7 @@ impl Values {
         match plain {
             Plain::String | Plain::Merge => Some(self.replaced(text).0),
             Plain::Integer if scalar::is_decimal(text.as_str()) => Some(text),
+            // Compose converts other scalars to their type and prints them again, which may change the spelling.
             plain => {
                 let printed = match scalar::printed(plain, text.as_str()) {
                     Some(printed) if printed == text.as_str() => return Some(text),
@@ -111,6 +112,7 @@ impl Values {
         }
         let lookup = |name: &str| self.scope.variables.lookup(name);
         let mut result = interpolate(text.slice(), &lookup, self.view.unset());
+        // The template is rendered before Compose sees it, so the interpolation errors may not be real.
         if is_template {
             result.problems.clear();
         }
@@ -123,13 +125,13 @@ impl Values {
         self.file.is_fixed || self.tree().str(node).is_some_and(fixed)
     }
 
-    /// A value with its types, in a form in which equal values have equal strings, because keys are sorted.
+    /// Serialises a value with its types, for comparison. Keys are sorted, so equal values give equal strings.
     pub(super) fn deep(&self, node: NodeId) -> String {
         self.deep_after(node, |_, _| None)
     }
 
-    /// Like [`Values::deep`], after `cast` has made the conversions that Compose makes at once for the value of
-    /// a key.
+    /// Like [`Values::deep`], but first applies `cast` to each key and string value, for the type conversions that Compose makes on
+    /// loading.
     pub(super) fn deep_after(&self, node: NodeId, cast: fn(&str, &str) -> Option<String>) -> String {
         let tree = self.tree();
         let value = |key: &str, value| {

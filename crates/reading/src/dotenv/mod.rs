@@ -1,4 +1,4 @@
-//! `.env` files and the files of `env_file`, as Compose reads them, with the place of every part.
+//! `.env` files and the files of `env_file`, as Compose reads them, with the location of every part.
 //!
 //! A port of compose-go v2.16.2 (`dotenv/parser.go`), including its quirks: a name on its own on a last line
 //! without a newline becomes the *value* of a variable with an empty name; after a closing quote, the next
@@ -9,8 +9,8 @@
 //! [`parse_raw`] reads the other format, `format: raw` (docker/cli `pkg/kvfile`), which has no quotes or
 //! variables.
 //!
-//! For scripts that a shell reads, which look similar, see `script`. The order of files is up to the caller,
-//! who passes the variables from before and after a file's own to [`resolve`].
+//! For scripts that a shell reads, which look similar, see `knowledge::script`. The order of files is up to the caller,
+//! which passes [`resolve`] the variables that are defined before and after the file.
 
 mod parser;
 #[cfg(test)]

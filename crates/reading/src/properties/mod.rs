@@ -1,4 +1,4 @@
-//! Java's `.properties` files, as `java.util.Properties.load(InputStream)` reads them, with the place of every
+//! Java's `.properties` files, as `java.util.Properties.load(InputStream)` reads them, with the location of every
 //! part.
 //!
 //! Kafka reads all of its files this way, so the grammar is exactly that of Java 17 (`LineReader` and `load0`):

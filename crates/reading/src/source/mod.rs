@@ -1,7 +1,7 @@
 //! Files, spans in them, and line numbers.
 //!
 //! [`Files`] is the only access to the outside: the disk, a map in memory or a git revision. [`Sources`] keeps
-//! everything that was read, so all other modules can refer to a place by a [`Span`]. Nothing here knows what a
+//! everything that was read, so all other modules can refer to a location by a [`Span`]. Nothing here knows what a
 //! file means.
 
 mod content;

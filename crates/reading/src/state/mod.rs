@@ -1,6 +1,6 @@
-//! The saved output of Kafka's own tools: what a cluster was like when somebody asked it.
+//! The saved output of Kafka's own tools: a snapshot of a running cluster, as `--state` reads it.
 //!
-//! It has no date, and lacks what its user had no right to see. So what is not here is unknown.
+//! The output has no date, and omits what its user was not authorised to see. So anything that is missing from it is unknown.
 //!
 //! Sources: `TopicCommand`, `ConfigCommand`, `MetadataQuorumCommand` and `FeatureCommand` of Kafka 3.3 to 4.4.
 

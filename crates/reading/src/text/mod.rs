@@ -6,7 +6,7 @@
 //! changed there ([`Text::edit`]). An unknown part is a *hole*: one [`HOLE`] character that represents any
 //! text.
 //!
-//! The parsers create texts, and the value types of `kafka` take slices of them.
+//! The parsers create texts, and the value types of `knowledge::kafka` take slices of them.
 
 mod encoding;
 mod slice;
@@ -41,16 +41,18 @@ impl Holes for str {
     }
 }
 
+/// How a piece of a text relates to the bytes in its file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kind {
     /// Byte for byte as in the file.
     Literal,
     /// Encoded differently; the whole source span corresponds to the whole piece.
     Escape,
-    /// Unknown; the span is its place.
+    /// Unknown. The span is where the unknown part is written.
     Hole,
 }
 
+/// A part of a text that comes from one span of one file.
 #[derive(Debug, Clone, Copy)]
 struct Piece {
     /// Where the piece ends in the decoded string; it starts where the previous one ends.
@@ -71,17 +73,17 @@ pub struct Use {
     pub name: Box<str>,
 }
 
-/// The origin of a plain text: a single word instead of a list of pieces.
+/// The origin of a plain text, stored compactly instead of as a list of pieces.
 #[derive(Debug, Clone, Copy)]
 enum Sole {
-    /// Unchanged, this many bytes after the start of the text's place.
+    /// The text is in the file unchanged, `lead` bytes after the start of its place.
     Literal { lead: u8, encoding: Encoding },
-    /// The place as a whole corresponds to it.
+    /// The text corresponds to its place as a whole.
     Escape,
 }
 
 impl Sole {
-    /// `piece` as the only one of a text at `place`, if it can be expressed like that.
+    /// The compact form of `piece` as the only piece of a text at `place`. `None` if the piece has no such form.
     #[inline]
     fn of(piece: Piece, place: Span) -> Option<Sole> {
         let Piece { end, kind, span, via: 0, encoding } = piece else { return None };
@@ -97,7 +99,7 @@ impl Sole {
     }
 }
 
-/// The string of a text. Texts use most of the memory, so nearly all of them are plain.
+/// The string of a text. Texts use most of kraftlint's memory, so nearly all of them have the compact form `Plain`.
 #[derive(Clone)]
 enum Body {
     /// One piece of ASCII characters, or nothing. It shares its bytes, usually with its file, so a copy costs nearly nothing.
@@ -105,7 +107,7 @@ enum Body {
     Pieced(Box<Pieced>),
 }
 
-/// Any other string, with its origin.
+/// A string that is not plain, with the origin of each piece.
 #[derive(Clone, Default)]
 struct Pieced {
     string: String,
@@ -114,13 +116,15 @@ struct Pieced {
     uses: Vec<Use>,
 }
 
-/// A decoded string with its origin. See the module's documentation.
+/// A decoded string that records, for each of its parts, which bytes of which file it came from.
+///
+/// Parts may be unknown, such as a variable without a value. Use [`Text::known`] to get a string that can be compared.
 #[derive(Clone)]
 pub struct Text {
     body: Body,
-    /// The place of the whole text, which empty parts need.
+    /// The location of the whole text, including any quotes. Empty parts have no bytes of their own, so they point here.
     place: Span,
-    /// Its origin, if it is plain and not empty.
+    /// The origin of the text, if it is plain and not empty.
     sole: Option<Sole>,
 }
 
@@ -143,13 +147,13 @@ impl Text {
         Text { body: Body::Plain(Substr::new()), place, sole: None }
     }
 
-    /// A text that is unchanged at `span`.
+    /// A text whose `string` is in the file at `span`, byte for byte.
     #[inline]
     pub fn literal(string: impl AsRef<str>, span: Span, encoding: Encoding) -> Text {
         Text::literal_in(span, string, span, encoding)
     }
 
-    /// A text that is unchanged at `span`, and whose whole (for example, with its quotes) is at `place`.
+    /// Like [`Text::literal`], for a string inside a larger `place`, such as a scalar with its quotes.
     #[inline]
     pub fn literal_in(place: Span, string: impl AsRef<str>, span: Span, encoding: Encoding) -> Text {
         let mut text = Text::at(place);
@@ -157,7 +161,8 @@ impl Text {
         text
     }
 
-    /// The ASCII text of a scalar at `place`, after `lead` bytes for a quote. It is not copied from its file.
+    /// The ASCII text of a scalar at `place`, after `lead` bytes for a quote. The text shares the bytes of its file instead of copying
+    /// them.
     #[inline]
     pub(crate) fn shared(place: Span, lead: u8, string: Substr, encoding: Encoding) -> Text {
         debug_assert!(string.is_ascii());
@@ -165,7 +170,7 @@ impl Text {
         Text { body: Body::Plain(string), place, sole }
     }
 
-    /// A text that corresponds to `span` as a whole.
+    /// A text that corresponds to `span` only as a whole, such as a decoded escape sequence. Its parts cannot be edited.
     pub fn decoded(string: impl AsRef<str>, span: Span) -> Text {
         let mut text = Text::at(span);
         text.push_decoded(string.as_ref(), span);
@@ -184,7 +189,8 @@ impl Text {
         self.push_piece(string, piece, || string.is_ascii().then(|| string.into()));
     }
 
-    /// Appends `string` as `piece`, whose end is set here. `plain` gives the same string for a plain text, if it can be one.
+    /// Appends `string` as `piece`, and sets the end of the piece. `plain` returns the string in the form for a plain text, if it has
+    /// one.
     #[inline]
     fn push_piece(&mut self, string: &str, piece: Piece, plain: impl FnOnce() -> Option<Substr>) {
         if string.is_empty() {
@@ -204,7 +210,7 @@ impl Text {
         }
     }
 
-    /// Changes its pieces; a plain text becomes the first of them.
+    /// Lets `change` modify the list of pieces. A plain text is first converted to such a list.
     fn change_pieces(&mut self, change: impl FnOnce(&mut Pieced)) {
         if let Body::Plain(string) = &self.body {
             let pieces = self.sole().into_iter().collect();
@@ -232,13 +238,13 @@ impl Text {
         })
     }
 
-    /// Its pieces and uses, unless it is plain.
+    /// The pieces and variable uses of the text. `None` for a plain text.
     #[inline]
     fn pieced(&self) -> Option<&Pieced> {
         if let Body::Pieced(pieced) = &self.body { Some(pieced) } else { None }
     }
 
-    /// Appends `string`, which is unchanged at `span`.
+    /// Appends `string`, which is in the file at `span`, byte for byte.
     pub fn push_literal(&mut self, string: &str, span: Span, encoding: Encoding) {
         self.add(string, Kind::Literal, span, encoding);
     }
@@ -258,7 +264,7 @@ impl Text {
         self.push_via(slice, &|encoding| encoding, None);
     }
 
-    /// Appends `slice` with its origin. `layer` returns what this layer adds to its encoding.
+    /// Appends `slice` with its origin. `layer` maps the encoding of each piece to the encoding that it has in this text.
     pub fn push_slice(&mut self, slice: Slice<'_>, layer: impl Fn(Encoding) -> Encoding) {
         self.push_via(slice, &layer, None);
     }
@@ -271,7 +277,7 @@ impl Text {
     fn push_via(&mut self, slice: Slice<'_>, layer: &dyn Fn(Encoding) -> Encoding, usage: Option<Use>) {
         // An outer use replaces the inner ones.
         let outer = usage.map(|usage| self.add_use(usage));
-        // Only the uses inside the slice come along. With all uses of its text, each edit of a file would multiply them.
+        // Copy only the uses inside the slice. If all uses of its text were copied, each edit of a file would multiply them.
         let (mut theirs, mut ours) = (0, 0);
         for (piece, span, range) in slice.parts() {
             if outer.is_none() && piece.via != theirs {
@@ -293,13 +299,13 @@ impl Text {
         self.as_str().len() + self.pieced().map_or(0, |pieced| size_of_val(pieced.pieces.as_slice()))
     }
 
-    /// Returns the `via` for its pieces.
+    /// Records the use of a variable, and returns the `via` for the pieces that come from it.
     fn add_use(&mut self, usage: Use) -> u32 {
         self.change_pieces(|pieced| pieced.uses.push(usage));
         cut(self.pieced().map_or(0, |pieced| pieced.uses.len()))
     }
 
-    /// The use of a variable that one of its pieces came from.
+    /// The use of a variable that `piece` came from, if any.
     fn use_of(&self, piece: Piece) -> Option<&Use> {
         self.pieced()?.uses.get((piece.via as usize).checked_sub(1)?)
     }
@@ -341,7 +347,7 @@ impl Text {
         Some(self.as_str()).filter(|string| !(self.pieced().is_some() && string.has_hole()))
     }
 
-    /// The bytes it came from, or the place where it would be.
+    /// The bytes that the text came from, or its place if it is empty.
     #[inline]
     pub fn span(&self) -> Span {
         match self.body {
@@ -350,13 +356,13 @@ impl Text {
         }
     }
 
-    /// The place of the whole text in its own file, including quotes.
+    /// The location of the whole text in its own file, including quotes.
     #[inline]
     pub fn place(&self) -> Span {
         self.place
     }
 
-    /// The number that it is, blanks aside, if all of it is known.
+    /// Parses the trimmed text as a number. `None` if it is not a number, or if a part is unknown.
     pub fn number<N: std::str::FromStr>(&self) -> Option<N> {
         self.known()?.trim().parse().ok()
     }
@@ -380,7 +386,7 @@ impl Text {
         self
     }
 
-    /// Sets what another layer adds to the encoding of the text.
+    /// Applies `layer` to the encoding of each piece, to record a further layer of syntax that edits must escape for.
     #[must_use]
     #[inline]
     pub fn layered(mut self, layer: impl Fn(Encoding) -> Encoding) -> Text {
@@ -401,7 +407,8 @@ impl Text {
         if is_own { self.edit_at_source(range, new) } else { None }
     }
 
-    /// The same, but if the range came from a variable, changes the place that sets it. Other values may use that variable, too.
+    /// Like [`Text::edit`], but if the range came from a variable, edits the definition of that variable. Other values may use the
+    /// variable, too.
     pub fn edit_at_source(&self, range: Range<usize>, new: &str) -> Option<Edit> {
         let slice = self.slice().range(range);
         let mut span: Option<Span> = None;
@@ -421,11 +428,12 @@ impl Text {
     }
 }
 
+/// Converts a length to `u32`, saturating.
 fn cut(n: usize) -> u32 {
     u32::try_from(n).unwrap_or(u32::MAX)
 }
 
-/// Does a text fit a pattern? A hole stands for any text.
+/// Whether `text` matches `pattern`, in which each hole is a wildcard.
 pub fn fits(pattern: &str, text: &str) -> bool {
     let mut parts = pattern.split(HOLE);
     let Some(rest) = parts.next().and_then(|start| text.strip_prefix(start)) else { return false };

@@ -1,4 +1,5 @@
-//! What a check reports. A [`Finding`] stays data until the end of the run, when it is printed as a `Diagnostic`.
+//! [`Finding`], which is what a check reports. A finding stays structured data until the end of the run, when it is turned into a
+//! `Diagnostic`.
 
 pub(crate) mod advice;
 pub(crate) mod alike;
@@ -38,94 +39,103 @@ use reading::hash::HashSet;
 use reading::source::{FileId, Span};
 use reading::text::{HOLE, Slice, Text};
 
-/// Where checks put their findings.
+/// The list to which checks add their findings.
 pub(crate) type Sink = Vec<Finding>;
 
-/// One fault. Fields without a comment mean the same as in `Diagnostic`.
+/// One problem that a check has found, with its locations, advice and fixes.
+///
+/// A check creates it with [`Finding::new`] or [`Finding::at`] and the builder methods. The passes listed in `run/assess.rs` may then
+/// change it. Fields without a comment mean the same as in `Diagnostic`.
 #[derive(Debug, Clone)]
 #[must_use]
 pub(crate) struct Finding {
     pub(crate) code: Code,
-    /// Only the methods in `severity.rs` change it.
+    /// Read and change this with the methods in `severity.rs`.
     severity: Severity,
     pub(crate) effect: Effect,
     pub(crate) refused_by: Option<RefusedBy>,
     pub(crate) refused_in: VersionSet,
-    /// The releases that have the fault, if the node may also run others.
+    /// The Kafka releases that have the problem, if the node may also run others.
     pub(crate) only_in: Option<VersionSet>,
-    /// In place of the `harm` and the `breaks` on its page.
+    /// Overrides the `harm` on the rule's page.
     pub(crate) own_harm: Option<Damage>,
+    /// Overrides the `breaks` on the rule's page.
     pub(crate) own_breaks: Option<&'static [FoundingCheck]>,
-    /// The rules of the findings that it only follows from. It is not reported if one of them is selected.
+    /// The rules of the findings that cause this one. This finding is not reported if one of those rules is selected.
     pub(crate) hidden_by: Vec<Code>,
-    /// No other finding follows from it, whatever `hidden-by` says about its rule.
+    /// Whether this finding never hides another one, whatever `hidden-by` on the rule pages says.
     pub(crate) hides_nothing: bool,
-    /// For KL903: the gap does not matter, or the owner cannot close it. It stays a hint with `--strict`.
+    /// For KL903: whether the gap does not matter, or the user cannot close it. The finding then stays a hint with `--strict`.
     pub(crate) is_tolerated: bool,
-    /// It rests on a guess, and would be an error or a warning without that. Whether the cluster forms is still open.
+    /// Whether the finding depends on a guess, and would otherwise be an error or a warning. It leaves open whether the cluster forms.
     pub(crate) is_guessed: bool,
-    /// The containers have this fault even without the property files that may be unused.
+    /// Whether the containers have this problem even without the property files that may be unused.
     pub(crate) is_among_containers: bool,
-    /// The fault is also there if the nodes that were joined by a guess are separate clusters.
+    /// Whether the problem remains if the nodes that were grouped by a guess are separate clusters.
     pub(crate) holds_without_join: bool,
-    /// What it assumes although it is an error, for the verdict: `the nodes share one file system`.
+    /// What the finding assumes although it is an error, as a clause for the verdict: `the nodes share one file system`.
     pub(crate) condition: Option<&'static str>,
-    /// What a fault in the size limits means, in a clause for the verdict.
+    /// The effect of mismatched size limits, as a clause for the verdict.
     pub(crate) size_fault: Option<String>,
-    /// Why it is not an error, to follow "because". The help says that if it is still a warning in the end.
+    /// Why the finding is not an error, as a clause to follow "because". It is added to the help text if the finding ends up as a
+    /// warning.
     pub(crate) why_only_warning: Option<&'static str>,
-    /// It rests on the number of brokers.
+    /// Whether the finding depends on the number of brokers.
     pub(crate) counts_brokers: bool,
     pub(crate) quiet: bool,
-    /// What Kafka misreads because of this fault. Other findings about that only follow from it.
+    /// What Kafka misreads because of this problem. Other findings about the misread settings are consequences of this one.
     pub(crate) garbles: Option<Garbled>,
-    /// It is never blamed on an outlier, although other findings of its rule are.
+    /// Whether the rule already points at the cause, so that `run/blame/` leaves this finding alone.
     pub(crate) knows_cause: bool,
+    /// The wrong values that cause this finding, as `run/blame/` has identified them.
     pub(crate) blame: Option<Box<Blame>>,
-    /// The fault in a few words, for verdicts and answers.
+    /// The problem in a few words, for the verdict and the results of the six checks.
     pub(crate) summary: Option<String>,
     /// What correcting the line would do, if the rule knows that.
     pub(crate) correction: Option<Correction>,
     pub(crate) message: Message,
-    /// Why it matters, then what to do.
+    /// The parts of the help text: why the problem matters, then what to do.
     pub(crate) advice: Vec<Advice>,
-    /// What to do first if there is data. `None` leaves that to `existing_data`.
+    /// What to do first if the node has data. With `None`, `existing_data` chooses the rule's usual precaution.
     pub(crate) precaution: Option<Caution>,
     pub(crate) primary: Label,
     pub(crate) related: Vec<Label>,
-    /// Those of them that only show how a value comes about.
+    /// The spans of the related labels that only show where a value comes from, such as the use of a variable.
     pub(crate) trail: HashSet<Span>,
+    /// What would close the gap that the finding reports.
     pub(crate) remedy: Option<Remedy>,
+    /// The command-line options that the advice mentions.
     pub(crate) options: Vec<ProgramOption>,
     pub(crate) cluster: Option<ClusterRef>,
     pub(crate) client: Option<usize>,
     pub(crate) nodes: Vec<NodeRef>,
-    /// A name that settings and baselines know in place of a node: a client, or a node that was removed.
+    /// The name that settings and baselines use if the finding has no node: that of a client, or of a node that was removed.
     pub(crate) program: Option<String>,
+    /// The topics and clients that the finding is about, so that a baseline can tell it from similar findings.
     pub(crate) parties: Parties,
-    /// They become parties in printing.
+    /// The clients that the finding is about. They are added to `parties` when the finding is printed.
     pub(crate) callers: Vec<Caller>,
-    /// The related label on the line to change, if no fix shows that.
+    /// The span of the related label that marks the line to change, if no fix shows that line.
     pub(crate) to_change: Option<Span>,
     pub(crate) compared: Vec<(NodeRef, Span)>,
     pub(crate) keys: Vec<String>,
     pub(crate) policy: Option<String>,
-    /// The places that its value is made of, if a variable has brought a placeholder into it.
+    /// The spans that make up the value, if a variable has brought a placeholder into it.
     pub(crate) unfilled_parts: Vec<Span>,
     pub(crate) fixes: Vec<Fix>,
     pub(crate) fingerprint_file: Option<FileId>,
-    /// The other side of a disagreement, with its file, if baselines know the finding by that.
+    /// The name and file of the other side of a disagreement, if older baselines identify the finding by those.
     pub(crate) former_owner: Option<(String, FileId)>,
-    /// With one, a check gives a place in the earlier revision as the only label.
+    /// Set if the finding is about something that was deleted. Its only label then points into the earlier revision.
     pub(crate) deletion: Option<Box<Deletion>>,
 }
 
-/// What a mistake in the syntax makes unreadable.
+/// What a syntax mistake makes unreadable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Garbled {
-    /// One wrong character makes the values of its keys invalid.
+    /// One wrong character makes the values of the finding's keys invalid.
     Values,
-    /// The line at this place is joined to the next, or cut short. That affects its keys, and all else on the line.
+    /// The line at this span is joined to the next, or cut short. That affects the finding's keys, and everything else on the line.
     Line(Span),
 }
 
@@ -229,24 +239,28 @@ impl Finding {
         self.keys.iter().any(|own| own == key)
     }
 
-    /// Sets the file by which baselines know this finding, if that is not the file of its primary label.
+    /// Sets the file by which baselines identify this finding, if that is not the file of its primary label.
     pub(crate) fn fingerprinted_in(self, file: FileId) -> Finding {
         Finding { fingerprint_file: Some(file), ..self }
     }
 
+    /// Marks a KL903 finding as a gap that stays a hint with `--strict`.
     pub(crate) fn tolerated(self) -> Finding {
         Finding { is_tolerated: true, ..self }
     }
 
+    /// Whether `--strict` turns this finding into an error.
     pub(crate) fn fails_strict(&self) -> bool {
         self.code == Code::KL903 && !self.is_tolerated
     }
 
-    /// What a change does to one cluster is never merged with what it does to another: each has its own steps.
+    /// The cluster, if the finding is about a change. Such findings are never merged across clusters, because each cluster has its own
+    /// steps.
     pub(crate) fn changed_cluster(&self) -> Option<ClusterRef> {
         if self.code.is_about_change() { self.cluster } else { None }
     }
 
+    /// Adds a related label for each variable that `value` came through.
     fn add_uses(&mut self, value: Slice<'_>) {
         for usage in value.uses() {
             let label = Label { span: usage.span, message: trace::used_through(&usage.name).into() };
@@ -266,30 +280,30 @@ impl Finding {
         self
     }
 
-    /// Starts the help: why it matters, and what to do if that is the same on every platform.
+    /// Starts the help text, replacing any earlier one: why the problem matters, and what to do if that is the same on every platform.
     pub(crate) fn help(mut self, help: impl Into<Advice>) -> Finding {
         self.advice.clear();
         self.advise(help)
     }
 
-    /// Adds what to do to the help.
+    /// Appends advice on what to do to the help text.
     pub(crate) fn advise(mut self, advice: impl Into<Advice>) -> Finding {
         advice.into().add_to(&mut self.advice);
         self
     }
 
-    /// Adds how to close the gap that it reports.
+    /// Appends advice on how to close the gap that the finding reports.
     pub(crate) fn closed_by(self, supply: Supply) -> Finding {
         Finding { remedy: Some(Remedy::Advice(supply)), ..self.advise(supply.text()) }
     }
 
-    /// Its advice names this part of the command line.
+    /// Records that the advice mentions this command-line option.
     pub(crate) fn needs(mut self, option: ProgramOption) -> Finding {
         self.options.push(option);
         self
     }
 
-    /// Ends the help with what to do first if there is data, in place of the rule's usual precaution.
+    /// Ends the help text with what to do first if the node has data, instead of the rule's usual precaution.
     pub(crate) fn precaution(mut self, precaution: impl Into<Caution>) -> Finding {
         self.precaution = Some(precaution.into());
         self
@@ -341,18 +355,18 @@ impl Finding {
         self
     }
 
-    /// Says what the line was meant to set.
+    /// Records what the line was meant to set. If those values are in effect anyway, `run/stakes.rs` turns a warning into a hint.
     pub(crate) fn meant(self, settings: impl IntoIterator<Item = Meant>) -> Finding {
         Finding { correction: Some(Correction::Sets(Vec::from_iter(settings))), ..self }
     }
 
-    /// Says which listeners have the wrong address, and for whom that works nevertheless.
+    /// Records which listeners advertise the wrong address, and for which clients that address still works.
     pub(crate) fn advertised(self, listeners: &[&str], works_for: Audience) -> Finding {
         let listeners = listeners.iter().map(|name| (*name).to_owned()).collect();
         Finding { correction: Some(Correction::Advertises { listeners, works_for }), ..self }
     }
 
-    /// Says that one wrong character makes the values of its keys invalid.
+    /// Marks the finding as a typo: one wrong character makes the values of its keys invalid.
     pub(crate) fn typo(self) -> Finding {
         Finding { garbles: Some(Garbled::Values), ..self }
     }
@@ -361,68 +375,70 @@ impl Finding {
         self.garbles == Some(Garbled::Values)
     }
 
+    /// Keeps this finding from hiding others, whatever `hidden-by` on the rule pages says.
     pub(crate) fn hiding_nothing(self) -> Finding {
         Finding { hides_nothing: true, ..self }
     }
 
-    /// Does it only follow from another finding? The user's selection of rules does not matter for that.
+    /// Whether the finding only follows from another finding, regardless of which rules the user has selected.
     pub(crate) fn is_consequence(&self) -> bool {
         !self.hidden_by.is_empty()
     }
 
-    /// Keeps its label and its advice, whatever the peers of its node have.
+    /// Keeps `run/blame/` from changing the label and the advice, whatever the other nodes of the cluster have.
     pub(crate) fn knows_cause(self) -> Finding {
         Finding { knows_cause: true, ..self }
     }
 
-    /// Says in a few words what is wrong. It is not masked, so it may have names and numbers, but no other values.
+    /// Sets a short description of the problem. Secrets are not masked in it, so it may contain names and numbers, but no other values.
     pub(crate) fn summary(self, summary: String) -> Finding {
         Finding { summary: Some(summary), ..self }
     }
 
-    /// The places of the slips that it follows from.
+    /// The spans of the mistakes that this finding is blamed on.
     pub(crate) fn causes(&self) -> &[Span] {
         self.blame.as_ref().map_or(&[], |blame| &blame.causes)
     }
 
-    /// Says why nothing here depends on the line, if that is so.
+    /// If `is_idle`, records that nothing in this setup depends on the line, and why. `run/stakes.rs` then turns a warning into a hint.
     pub(crate) fn idle_if(self, is_idle: bool, reason: &'static str) -> Finding {
         if is_idle { Finding { correction: Some(Correction::Idle(reason)), ..self } } else { self }
     }
 
-    /// Says what this finding does to its cluster, if that is not what its page says.
+    /// Sets what the problem does to its cluster, instead of the `harm` on the rule's page.
     pub(crate) fn harm(self, harm: impl Into<Damage>) -> Finding {
         Finding { own_harm: Some(harm.into()), ..self }
     }
 
-    /// The same for the founding checks that it breaks.
+    /// Sets which of the six checks the problem breaks, instead of the `breaks` on the rule's page.
     pub(crate) fn breaks(self, checks: &'static [FoundingCheck]) -> Finding {
         Finding { own_breaks: Some(checks), ..self }
     }
 
-    /// The node cannot open this port. If it is that of its controller, the check of that port is broken.
+    /// Records that `node` cannot open `port`. If that is its controller port, the finding breaks the check of the controller port.
     pub(crate) fn takes_port(self, node: &Node, port: Option<u16>) -> Finding {
         let listeners = node.controller_listeners().filter(|_| node.is_controller() && port.is_some());
         let is_of_quorum = listeners.iter().flatten().any(|listener| listener.port() == port);
         if is_of_quorum { self.breaks(&[FoundingCheck::ControllerPort]) } else { self }
     }
 
+    /// Which of the six checks this finding breaks.
     pub(crate) fn broken_checks(&self) -> &'static [FoundingCheck] {
         self.own_breaks.unwrap_or(self.code.meta().breaks)
     }
 
-    /// Does it report a fault that one of the six checks is about?
+    /// Whether the finding breaks one of the six checks.
     pub(crate) fn is_founding(&self) -> bool {
         !self.broken_checks().is_empty()
     }
 
-    /// What it does to its cluster. With another effect than its page has, that effect decides.
+    /// What the problem does to its cluster. If the finding has another effect than the rule's page, the harm follows from that effect.
     pub(crate) fn damage(&self) -> Damage {
         if let Some(own) = &self.own_harm {
             return own.clone();
         }
         let page = self.code.meta();
-        // Message sizes keep no node out.
+        // Mismatched message sizes do not keep a node from joining.
         let is_about_forming = self.broken_checks().iter().any(|check| *check != FoundingCheck::MessageSizes);
         Damage::Like(match self.effect {
             effect if effect == page.effect && page.harm != Harm::None => page.harm,
@@ -457,13 +473,13 @@ impl Finding {
         }
     }
 
-    /// Says that it is about this topic, so that a baseline does not take it for another.
+    /// Records the topic that the finding is about, so that a baseline does not confuse it with a finding about another topic.
     pub(crate) fn topic(self, name: &Text) -> Finding {
         let place = self.primary.span;
         self.topics([(name, place)])
     }
 
-    /// The same for several, each with the place of its fault.
+    /// Like [`Finding::topic`] for several topics, each with the span of its problem.
     pub(crate) fn topics<'n>(mut self, all: impl IntoIterator<Item = (&'n Text, Span)>) -> Finding {
         for (name, place) in all {
             let party = Party::new(Kind::Topic, name.as_str().replace(HOLE, "*"), Some(place));
@@ -472,7 +488,7 @@ impl Finding {
         self
     }
 
-    /// The same for topics that a running cluster has listed.
+    /// Like [`Finding::topics`] for topics that a running cluster has listed.
     pub(crate) fn listed_topics<'n>(mut self, all: impl IntoIterator<Item = (&'n str, Span)>) -> Finding {
         for (name, place) in all {
             self.parties.all.push(Party::new(Kind::Topic, name.to_owned(), Some(place)));
@@ -480,13 +496,13 @@ impl Finding {
         self
     }
 
-    /// The same for a client. A finding on a client's own line does not need it.
+    /// Records the client that the finding is about, for baselines. A finding on the client's own line does not need this.
     pub(crate) fn caller(mut self, caller: Caller) -> Finding {
         self.callers.push(caller);
         self
     }
 
-    /// See [`SharedCause`]. People see the findings with the same one together.
+    /// Sets the [`SharedCause`]. The output for people groups the findings that have the same cause.
     pub(crate) fn shared_cause(mut self, message: String, setting: Option<(Span, String)>) -> Finding {
         self.parties.cause = Some(Box::new(SharedCause { message, setting }));
         self
@@ -510,12 +526,12 @@ impl Finding {
         self
     }
 
-    /// Adds the unsafe fix that writes `new` in place of `old`, if that is possible.
+    /// Adds an unsafe fix that replaces `old` with `new`, if that text can be edited.
     pub(crate) fn replacing(self, old: Slice<'_>, new: impl std::fmt::Display) -> Finding {
         self.fix_if(Fix::replace(old, new))
     }
 
-    /// Makes it a finding of the user's own rule `name`.
+    /// Marks the finding as a violation of the user's own rule `name`.
     pub(crate) fn policy(mut self, name: &str) -> Finding {
         self.policy = Some(name.to_owned());
         self
@@ -527,22 +543,22 @@ impl Finding {
         self.nodes.iter().copied().filter(move |node| !compared.contains(node))
     }
 
-    /// The nodes to change.
+    /// The nodes that need to be changed: those that the finding is blamed on, or else those at fault.
     pub(crate) fn culprits(&self) -> Vec<NodeRef> {
         self.blame.as_ref().map_or_else(|| self.at_fault().collect(), |blame| blame.nodes.clone())
     }
 
-    /// Is all of its advice plain text?
+    /// Whether all of the advice is plain text.
     pub(crate) fn has_only_prose(&self) -> bool {
         self.advice.iter().all(|part| matches!(part, Advice::Text(_)))
     }
 
-    /// The settings that its advice gives.
+    /// The settings that the advice tells the user to set.
     pub(crate) fn new_values(&self) -> impl Iterator<Item = &advice::NewValues> {
         self.advice.iter().filter_map(|part| if let Advice::Set(new) = part { Some(new) } else { None })
     }
 
-    /// Every label, the primary one first.
+    /// Every label, the primary one first, each with whether it is the primary one.
     pub(crate) fn labels(&self) -> impl Iterator<Item = (&Label, bool)> {
         std::iter::once((&self.primary, true)).chain(self.related.iter().map(|label| (label, false)))
     }

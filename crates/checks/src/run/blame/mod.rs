@@ -1,10 +1,11 @@
-//! One slip, one finding, one fix.
+//! Points each finding at the value that is wrong, so that one mistake gives one finding and one fix.
 //!
-//! A finding that follows from an outlier is *blamed* on it. The rule keeps its message, its reason and its
-//! precaution; the outlier gives the line to change, the advice and the fix. At the end of the run, `fold` makes
-//! notes of all but one of the findings of each outlier.
+//! A rule only sees that two values do not fit. An *outlier* is a value of one node that the rest of its cluster contradicts, and a
+//! finding that follows from an outlier is *blamed* on it. The finding keeps the rule's message, reason and precaution; the outlier
+//! supplies the line to change, the advice and the fix. At the end of the run, `fold` keeps one finding for each outlier and turns the
+//! others into its notes.
 //!
-//! The line to change may be the one that picks a file.
+//! The line to change may also be the line that selects a file (`wrong_file`).
 
 pub(crate) mod fold;
 mod matching;
@@ -23,10 +24,11 @@ use model::{Clusters, change};
 use repair::{Repair, SharedLines, without_derived};
 use wrong_file::Files;
 
-/// How many nodes one help has advice for.
+/// The maximum number of nodes that one help text gives advice for.
 const MOST_ADVISED: usize = 8;
 
-/// Blames the findings that follow from an outlier. A cluster without such an error or warning costs nothing.
+/// Blames the findings that follow from an outlier. Outliers are only computed for clusters with an error or warning that could follow
+/// from one.
 pub(super) fn assign(
     found: &mut [Finding],
     cx: &Context<'_>,
@@ -55,6 +57,7 @@ pub(super) fn assign(
     }
 }
 
+/// The id that each node had in the earlier revision, unless a rule reported that id as wrong.
 fn earlier_ids(before: &Revision, cx: &Context<'_>) -> EarlierIds {
     const WRONG_ID: [Code; 5] = [Code::KL101, Code::KL114, Code::KL115, Code::KL117, Code::KL608];
     let mut pairs = change::pair(&before.model, cx.model);
@@ -85,9 +88,11 @@ fn assign_in<'m>(
     }
 }
 
+/// Replaces the advice and the fixes of `finding` with those of the `repairs`.
 fn blame(finding: &mut Finding, repairs: &[&Repair<'_>]) {
     let Some(first) = repairs.first() else { return };
 
+    // The first part of the help text is the rule's reason, which stays.
     finding.advice.truncate(1);
     for repair in repairs.iter().take(MOST_ADVISED) {
         finding.advice.push(repair.advice(repairs.len() > 1));
@@ -109,13 +114,14 @@ fn blame(finding: &mut Finding, repairs: &[&Repair<'_>]) {
     }));
 }
 
-/// No outlier asks for another id than a disk in view has, so this puts no data at risk.
+/// Whether the repair restores the node id that is on the node's disk. No outlier asks for another id than a known disk has, so this
+/// puts no data at risk.
 fn restores_stored_id(outlier: &Outlier<'_>) -> bool {
     outlier.is(Mistake::Id) && !outlier.changes_voters && id_on_disk(outlier.node).is_some()
 }
 
 fn precaution(outlier: &Outlier<'_>, finding: &Finding) -> Option<Caution> {
-    // That of its page says more.
+    // The precaution on the rule's page is more specific, and `None` selects it.
     if matches!(finding.code.meta().precaution, Precaution::SharedNodeId) {
         return None;
     }
@@ -125,7 +131,7 @@ fn precaution(outlier: &Outlier<'_>, finding: &Finding) -> Option<Caution> {
     if outlier.is(Mistake::Id) {
         return Some(KEEP_NODE_ID.into());
     }
-    // No outlier changes the list on the disks.
+    // No repair changes the initial voters on the disks, so the precaution about those does not apply.
     finding.precaution.clone().filter(|own| *own != OLD_FIRST_VOTERS)
 }
 

@@ -1,11 +1,11 @@
-//! Works out what becomes of each cluster, in Kafka's order:
+//! Predicts whether each cluster forms and is usable, in the order in which Kafka starts:
 //!
 //! 1. Which nodes start? (`fault`, `start`)
 //! 2. Can one majority elect a leader, and which nodes reach it? (`election`)
-//! 3. Can a message be written, and read by a group? (`fault`)
+//! 3. Can a message be written, and read by a consumer group? (`fault`)
 //!
-//! Errors decide a step, and warnings put it at risk. If nothing speaks against the cluster, `unseen` asks whether
-//! the files show each step. Findings that the user ignores count too: ignoring one does not make a node join.
+//! An error makes a step fail, and a warning puts it at risk. If no finding affects the cluster, `unseen` checks that the files show
+//! enough for each step. Findings that the user ignores still apply, because ignoring one does not make a node join.
 
 mod election;
 mod fault;
@@ -36,8 +36,10 @@ use model::{Clusters, Table};
 use roster::Roster;
 use wiring::Wiring;
 
-/// Gives each cluster that has nodes its formation and its tolerance. It must have its answers.
-/// Returns what may keep each node from serving.
+/// Adds the verdict and the fault tolerance to each reported cluster that has nodes. The clusters must already have the results of the
+/// six checks.
+///
+/// Returns what may keep each node from being up.
 pub(crate) fn add<'f>(
     reported: &mut Table<ClusterRef, report::Cluster>,
     cx: &Context<'_>,
@@ -45,7 +47,8 @@ pub(crate) fn add<'f>(
     wirings: &[Wiring],
     found: impl Iterator<Item = &'f Finding>,
 ) -> Hindrances {
-    // A hidden error still stops its node. How many brokers there are is not certain beside its cause.
+    // A hidden error still stops its node. The exception is a hidden "too few brokers", whose count is uncertain until its cause is
+    // fixed.
     let counts = |one: &&Finding| !one.is_consequence() || one.is_error() && !one.counts_brokers;
     let mut findings = fault::by_cluster(cx, found.filter(counts));
     let mut hindrances = Hindrances::default();
@@ -84,6 +87,7 @@ pub(crate) fn add<'f>(
         {
             (reported.tolerance, forecast.tolerance) = (Some(own), lines);
         }
+        // `report::Cluster` is part of the released API and cannot get a new field, so the first answer carries the forecast.
         if let Some(first) = reported.answers.first_mut() {
             first.of_cluster = Some(Box::new(forecast));
         }
@@ -91,6 +95,7 @@ pub(crate) fn add<'f>(
     hindrances
 }
 
+/// The verdict on one cluster, with everything that the summary needs to explain it.
 fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Forecast {
     let (fate, reason) = judge(roster, faults, answers).map_or_else(
         || (if roster.is_for_zookeeper() { Fate::ZooKeeper } else { Fate::Forms }, None),
@@ -141,7 +146,7 @@ fn newer_releases(roster: &Roster<'_>) -> Vec<NewerRelease> {
     all
 }
 
-/// What all errors assume that keep the cluster from forming.
+/// The assumption shared by all errors that keep the cluster from forming, if there is one.
 fn condition_of_failure(fate: Fate, faults: &[Fault<'_>]) -> Vec<&'static str> {
     let errors = faults.iter().filter(|fault| fault.is_certain && fault.is_about_joining());
     match *distinct(errors.map(|fault| fault.finding.condition)) {
@@ -150,6 +155,7 @@ fn condition_of_failure(fate: Fate, faults: &[Fault<'_>]) -> Vec<&'static str> {
     }
 }
 
+/// The rule of the finding that decided the cluster's fate.
 fn cause(fate: Fate, faults: &[Fault<'_>]) -> Option<Code> {
     let has_decided = |fault: &&Fault<'_>| match fate {
         Fate::Forms | Fate::NeedsImage | Fate::ZooKeeper | Fate::Unknown => false,
@@ -161,12 +167,14 @@ fn cause(fate: Fate, faults: &[Fault<'_>]) -> Option<Code> {
     faults.iter().find(has_decided).map(Fault::rule)
 }
 
+/// The rules and locations of the findings that affect the cluster, but name neither a node nor a cluster.
 fn unnamed_faults(roster: &Roster<'_>, faults: &[Fault<'_>]) -> Vec<(Code, Span)> {
     let findings = faults.iter().map(|fault| fault.finding);
     let unnamed = findings.filter(|finding| finding.nodes.is_empty() && finding.cluster.is_none());
     unnamed.map(|finding| (finding.code, roster.cx.sources.origin(finding.primary.span))).collect()
 }
 
+/// Where each node gets its cluster id from, by the node's name. Only collected if the report includes settings.
 fn id_origins(roster: &Roster<'_>) -> BTreeMap<String, (&'static str, Span)> {
     let mut origins = BTreeMap::new();
     for node in roster.nodes.iter().filter(|_| roster.cx.settings.detail >= Detail::Settings) {
@@ -181,7 +189,8 @@ fn id_origins(roster: &Roster<'_>) -> BTreeMap<String, (&'static str, Span)> {
     origins
 }
 
-/// `None` if nothing speaks against the cluster. What is certain comes first, so that no further fault softens it.
+/// The fate of the cluster and its reason. `None` if nothing keeps the cluster from working. Certain failures are considered first, so
+/// that a further, uncertain problem cannot weaken the verdict.
 fn judge(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Option<(Fate, Reason)> {
     let in_joining = faults.iter().find(|fault| fault.is_about_joining());
     let in_use = faults.iter().find(|fault| matches!(fault.impact, Impact::Unusable(_)));
@@ -216,13 +225,13 @@ fn judge(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Optio
     if roster.is_for_zookeeper() {
         return None;
     }
-    // Without a finding, a bad ending only shows that something is not in the files.
+    // Without a finding, a failed election only shows that something is missing from the files.
     let bad_ending = || Some(Reason::Outcome(format!("going by the files, {}", worst?.ending.describe())));
     if let Some(why) = unseen::step(roster, answers).or_else(bad_ending) {
         return Some((Fate::Unknown, why));
     }
 
-    // All nodes join, so any other fault is that of an image.
+    // All nodes join, so any remaining problem is a missing image.
     Some(match in_use {
         Some(fault) if fault.is_certain => (Fate::Unusable, because_of(fault)),
         Some(fault) => (Fate::MayBeUnusable, because_of(fault)),
@@ -230,7 +239,7 @@ fn judge(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Optio
     })
 }
 
-/// `None` if all nodes join under some leader.
+/// The failure that occurs whichever controller wins the election. `None` if all nodes join under some leader.
 fn whoever_leads(
     roster: &Roster<'_>,
     faults: &[Fault<'_>],
@@ -274,7 +283,8 @@ fn whoever_leads(
     })
 }
 
-/// Who is `out` if brokers share an id, a port or a directory, and nothing else is wrong: the first one stays.
+/// Describes the nodes in `out` if brokers share an id, a port or a directory, and nothing else is wrong. Whichever starts first stays
+/// up, so the text names all candidates.
 fn either_twin(faults: &[Fault<'_>], out: &[&Node]) -> Option<String> {
     let mut errors = faults
         .iter()
@@ -291,9 +301,9 @@ fn either_twin(faults: &[Fault<'_>], out: &[&Node]) -> Option<String> {
     }
 }
 
-/// One for each rule and severity, errors first.
+/// The findings that affect the verdict, one for each rule and severity, errors first.
 fn obstacles(roster: &Roster<'_>, faults: &[Fault<'_>], shown: &HashSet<Code>) -> Vec<Obstacle> {
-    // The cause of a hidden finding stands for it, unless that is an obstacle anyway.
+    // A hidden finding is listed under the rule of its cause, unless that cause is an obstacle anyway.
     let listed =
         HashSet::from_iter(faults.iter().filter(|one| !one.finding.is_consequence()).map(Fault::rule));
     let is_needed = |fault: &&Fault<'_>| {
@@ -307,7 +317,7 @@ fn obstacles(roster: &Roster<'_>, faults: &[Fault<'_>], shown: &HashSet<Code>) -
     let mut rules: BTreeMap<_, BTreeSet<&str>> = BTreeMap::new();
     for fault @ Fault { finding, .. } in faults.iter().filter(is_needed) {
         let names = rules.entry((Reverse(finding.current_severity()), fault.rule())).or_default();
-        // The fault is with a node that is not there, or with no single one.
+        // No node is named if the problem is a missing node, or belongs to no single node.
         if matches!(finding.damage(), Damage::Like(Harm::LacksNode | Harm::Rejected)) {
             continue;
         }

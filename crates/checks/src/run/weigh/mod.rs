@@ -1,7 +1,12 @@
-//! Decides how sure each finding is. A rule says how bad a fault is; with a doubt beneath it, it is a hint that says what it assumes.
+//! Lowers the findings that depend on an assumption of the loader.
 //!
-//! A founding fault stays a warning, and so does "too few brokers" if every node is a pod, or both broker and controller. These only
-//! become hints if their value may be replaced, or their command may not run.
+//! A rule says how severe a problem is. If the finding depends on a doubt, it usually becomes a hint, and its help text states the
+//! assumption. `rests_on` decides whether it depends on the doubt, and `ceiling` how far it is lowered.
+//!
+//! A finding that breaks one of the six checks stays a warning, and so does "too few brokers" if every node is a pod, or both broker
+//! and controller. These only become hints if their value may be replaced, or their command may not run.
+//!
+//! Other passes lower findings for other reasons; `run/assess.rs` lists them all.
 
 pub(crate) mod catching_up;
 pub(super) mod parked;
@@ -18,6 +23,7 @@ use model::doubts::{About, Cause, Doubt, Program, Target};
 use model::inferred::Inferred;
 use plain_starts::is_of_plain_start;
 
+/// Lowers each finding according to the doubt that limits its severity most.
 pub(super) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clusters) {
     let places = Places::new();
     let of_stages = stages::doubts(found, cx, clusters);
@@ -25,7 +31,7 @@ pub(super) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clust
         let unset = unset::in_doubt(finding, cx);
         let beneath = near(finding, cx.model).filter(|doubt| rests_on(finding, doubt, cx, clusters, &places));
         let mut beneath = Vec::from_iter(beneath.chain(about_ids(finding, cx.model)).chain(&unset));
-        // The doubt about the value says how much a fault of an assumed plain start counts.
+        // If the finding is for values that every known command replaces, the doubt about that value alone decides its severity.
         if !beneath.iter().any(|doubt| doubt.about == About::Replaced && is_of_plain_start(cx, finding)) {
             beneath.extend(of_stages.get(&position));
         }
@@ -34,7 +40,7 @@ pub(super) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clust
     }
 }
 
-/// Adds to the help of each warning why it is not an error, if its rule has said that.
+/// Appends to the help text of each warning why it is not an error, if its rule has given a reason.
 pub(super) fn explain_warnings(found: &mut [Finding]) {
     for finding in found.iter_mut().filter(|finding| finding.current_severity() == Severity::Warning) {
         if let Some(reason) = finding.why_only_warning {
@@ -43,7 +49,7 @@ pub(super) fn explain_warnings(found: &mut [Finding]) {
     }
 }
 
-/// Does it assume that there are no other settings or nodes? Saved files settle that.
+/// Whether the finding assumes that there are no further settings or nodes. Files saved from running nodes settle that question.
 pub(super) fn assumes_no_more(finding: &Finding, cx: &Context<'_>, clusters: &Clusters) -> bool {
     let is_about_more =
         |doubt: &&Doubt| matches!(doubt.about, About::AllSettings(Program::Node(_)) | About::AllNodes { .. });
@@ -53,13 +59,16 @@ pub(super) fn assumes_no_more(finding: &Finding, cx: &Context<'_>, clusters: &Cl
         || unset::in_doubt(finding, cx).is_some()
 }
 
-/// The user's own rules are about what is written, KL903 is about the gaps themselves, and tidiness needs no proof.
+/// Whether doubts can lower this finding. The user's own rules are about what is written, KL903 is about the gaps themselves, a hint
+/// about tidiness needs no proof, and a guessed hint already states its assumption.
 fn is_weighed(finding: &Finding) -> bool {
     let is_tidiness = finding.effect == Effect::Hygiene && !finding.is_serious();
     let names_its_guess = finding.is_guessed && !finding.is_serious();
     finding.policy.is_none() && finding.code != Code::KL903 && !is_tidiness && !names_its_guess
 }
 
+/// Lowers the finding to the ceiling of `doubt`, and adds the assumption to its help text. Only assumptions of the loader have this
+/// effect.
 fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
     let Cause::Assumption(text) = &doubt.cause else { return };
     let ceiling = ceiling(finding, doubt);
@@ -77,7 +86,7 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
     }
 }
 
-/// The highest severity that a finding keeps with this doubt beneath it.
+/// The highest severity that a finding may have if it depends on this doubt.
 fn ceiling(finding: &Finding, doubt: &Doubt) -> Severity {
     match doubt.about {
         About::AsWritten | About::Example | About::Note => Severity::Info,
@@ -89,15 +98,15 @@ fn ceiling(finding: &Finding, doubt: &Doubt) -> Severity {
         // A script whose default is `localhost` runs against whichever cluster its user names.
         About::Together if doubt.subject.as_deref().is_some_and(address::is_loopback) => Severity::Info,
         About::Together if doubt.subject.is_some() => Severity::Warning,
-        // The protocol and the mechanism fit, which speaks for this cluster.
+        // The protocol and the mechanism match, which suggests that the client is meant for this cluster.
         About::Together if finding.code == Code::KL807 => Severity::Warning,
-        // The values are written down, and they do not fit.
+        // The conflicting values are in the files, so the problem is likely despite the doubt.
         _ if finding.is_founding() => Severity::Warning,
         _ => Severity::Info,
     }
 }
 
-/// The doubts about its places, its nodes and its cluster.
+/// The doubts about the finding's locations, its nodes and its cluster.
 fn near<'m>(finding: &Finding, model: &'m Model) -> impl Iterator<Item = &'m Doubt> {
     let doubts = &Inferred::of(model).doubts;
     let of_places = finding.labels().flat_map(|(label, _)| doubts.at(label.span));
@@ -106,7 +115,7 @@ fn near<'m>(finding: &Finding, model: &'m Model) -> impl Iterator<Item = &'m Dou
     of_places.chain(subjects.flat_map(|subject| doubts.about(subject)))
 }
 
-/// A voter may have its node after all, if the id of a controller that is not in the list may be replaced.
+/// For KL118: the doubts that the id of an unlisted controller may be replaced. In that case, the voter may have a node after all.
 fn about_ids<'m>(finding: &Finding, model: &'m Model) -> Vec<&'m Doubt> {
     if finding.code != Code::KL118 {
         return Vec::new();
@@ -123,6 +132,7 @@ fn about_ids<'m>(finding: &Finding, model: &'m Model) -> Vec<&'m Doubt> {
     doubts
 }
 
+/// Whether the finding could be false if the doubt is justified.
 fn rests_on(
     finding: &Finding,
     doubt: &Doubt,
@@ -132,7 +142,7 @@ fn rests_on(
 ) -> bool {
     match &doubt.about {
         _ if !is_in_project(finding, doubt, cx.model, clusters) => false,
-        // The rules ask for these, and so does `unset`.
+        // The rules handle these doubts themselves, and so does `unset`.
         About::Aspect(_) => false,
         About::AsWritten | About::Placed
             if doubt.subject.as_deref().is_some_and(|key| !relies_on(finding, key, cx.model)) =>
@@ -141,7 +151,7 @@ fn rests_on(
         }
         About::AsWritten | About::Replaced => true,
         About::Example => provisional::may_be_left_to_fill_in(finding),
-        // The platform never looks at the settings.
+        // Compose and Kubernetes reject the file without looking at Kafka's settings.
         About::Placed | About::AllSettings(_) if finding.refused_by == Some(RefusedBy::Compose) => false,
         About::AllSettings(_) if finding.refused_by == Some(RefusedBy::Kubernetes) => false,
         About::Placed => true,
@@ -160,7 +170,7 @@ fn rests_on(
     }
 }
 
-/// False if the doubt is limited to another project than those of the finding.
+/// False if the doubt is limited to a project that none of the finding's nodes is in.
 fn is_in_project(finding: &Finding, doubt: &Doubt, model: &Model, clusters: &Clusters) -> bool {
     let of_cluster = finding.cluster.and_then(|at| clusters.get(at)).map(|cluster| &cluster.nodes);
     let nodes = if finding.nodes.is_empty() { of_cluster } else { Some(&finding.nodes) };
@@ -169,13 +179,13 @@ fn is_in_project(finding: &Finding, doubt: &Doubt, model: &Model, clusters: &Clu
             .is_none_or(|nodes| nodes.iter().filter_map(|at| model.node(*at)).any(|node| doubt.is_for(node)))
 }
 
-/// Whether it keeps containers of one deployment from starting. They run together, whichever clusters they belong to.
+/// Whether the problem keeps containers of one deployment from starting. They run together, whichever clusters they belong to.
 fn stops_in_any_cluster(finding: &Finding, model: &Model) -> bool {
     let deployments = finding.nodes.iter().map(|at| Some(model.node(*at)?.process?.deployment));
     finding.effect == Effect::RefusesStart && matches!(distinct(deployments)[..], [Some(_)])
 }
 
-/// Does it name the key, or show the value that one of its nodes has for it?
+/// Whether the finding names the key, or points at the value that one of its nodes has for that key.
 fn relies_on(finding: &Finding, key: &str, model: &Model) -> bool {
     let is_shown =
         |setting: &Setting| finding.labels().any(|(label, _)| setting.value.place().contains(label.span));
@@ -183,10 +193,10 @@ fn relies_on(finding: &Finding, key: &str, model: &Model) -> bool {
         || finding.nodes.iter().filter_map(|at| model.node(*at)?.settings.get(key)).any(is_shown)
 }
 
-/// The values and anchors of the nodes and topics of each cluster, in order. Empty until someone asks.
+/// The spans of the values and anchors of each cluster's nodes and topics, sorted. Computed on first use.
 type Places = OnceCell<Vec<(ClusterRef, Span)>>;
 
-/// Is some of its evidence in a node or a topic of its cluster?
+/// Whether some of the finding's evidence is in a node or a topic of its cluster.
 fn shows_cluster(finding: &Finding, places: &[(ClusterRef, Span)]) -> bool {
     let Some(cluster) = finding.cluster else { return false };
     finding.counts_brokers

@@ -59,7 +59,7 @@ use operators::strimzi_clients;
 use reading::budget::Budget;
 use render::Rendered;
 
-/// What later stages need of the manifests.
+/// What later phases need of the manifests.
 pub(crate) struct Manifests {
     pub(crate) objects: Objects,
     pub(crate) overlays: Overlays,

@@ -1,7 +1,8 @@
-//! The check of the controller port: each address at which a node looks for a controller leads to its listener.
+//! KL240 and the founding check "controller port": each address at which a node looks for a controller must lead to that controller's
+//! listener.
 //!
-//! KL240 reports a port that is closed, because it is not published or because of a firewall. The controller
-//! starts all the same, but nobody can ask for its vote or follow it. KL117 and KL124 report a wrong port.
+//! KL240 reports a port that is closed, because it is not published or because of a firewall. The controller still starts, but no other
+//! node can request its vote or follow it. KL117 and KL124 report a wrong port.
 
 mod reason;
 mod unpublished;
@@ -31,6 +32,7 @@ pub(crate) const CHECK: Founding = Founding {
     },
 };
 
+/// Reports closed controller ports. If there are none, the check only holds if the files show an open route to each controller.
 fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let closed = closed_ports(cx);
     if !closed.is_empty() {
@@ -55,7 +57,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     for link in cx.links.listed.iter().chain(blocked).filter(|link| !is_to_stray_voter(cx, link)) {
         has_open_port(cx, link)?;
     }
-    // A template stands for all controllers, but a node with an id only for itself.
+    // A template represents all controllers, but a node with an id only represents itself, so the others must be in the files too.
     if cx.links.listed.iter().any(|link| !link.is_identified && link.to.and_then(Node::id).is_some()) {
         cx.all_nodes()?;
     }
@@ -63,14 +65,14 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     Ok(Outcome::Holds(reason::why_open(cx)))
 }
 
-/// Whether it is for a voter that has no node, and that most nodes do not list. That is for the check of the voters.
+/// Whether the link goes to a voter that has no node, and that most nodes do not list. The check of the voters covers that.
 fn is_to_stray_voter(cx: &Subject<'_>, link: &Link<'_>) -> bool {
     let Some(id) = link.asked.id.filter(|_| link.to.is_none()) else { return false };
     let lacks_it = |node: &&Node| node.voter_ids().is_some_and(|ids| !ids.contains(&id));
     2 * cx.kraft_nodes().filter(lacks_it).count() > cx.kraft_nodes().count()
 }
 
-/// One finding for each controller.
+/// One finding for each controller whose port is closed.
 fn closed_ports(cx: &Subject<'_>) -> Sink {
     let mut by_controller: BTreeMap<NodeRef, &Link<'_>> = BTreeMap::new();
     for link in cx.links.of_quorum() {
@@ -99,16 +101,18 @@ fn closed_ports(cx: &Subject<'_>) -> Sink {
             _ => found.extend(unpublished::finding(cx, link)),
         }
     }
+    // One firewall script may apply to several controllers, so it is reported once.
     found.extend(alike::once_per_place(in_scripts));
     found
 }
 
-/// Then the lists differ, and KL116 says which one is wrong.
+/// Whether the link uses another port than the controller lists for itself. Then the voter lists differ, and KL116 says which is wrong.
 fn differs_from_own_entry(link: &Link<'_>, to: &Node) -> bool {
     let Some(own) = link.asked.id.and_then(|id| to.voters()?.1.get(id)) else { return false };
     own.port() != link.asked.port() && !own.host().is_some_and(address::is_loopback)
 }
 
+/// Fails with what is missing, unless the files show that the link's port leads to a controller listener.
 fn has_open_port(cx: &Subject<'_>, link: &Link<'_>) -> Result<(), Missing> {
     let Link { from, asked, to, .. } = *link;
     let to = to.unwrap_or(from);
@@ -116,7 +120,7 @@ fn has_open_port(cx: &Subject<'_>, link: &Link<'_>) -> Result<(), Missing> {
         || format!("the files do not show a way from port {} to a controller listener", asked.address.port);
 
     Err(match link.way {
-        // The port fits. The host is for the check of the voters.
+        // The port is right. The check of the voters covers the host.
         Way::Reaches(..) | Way::Unknown(Gap::SecondAddress(_)) | Way::Blocked(Barrier::AtOtherAddress(_)) => {
             return Ok(());
         }
@@ -160,7 +164,7 @@ fn has_open_port(cx: &Subject<'_>, link: &Link<'_>) -> Result<(), Missing> {
     })
 }
 
-/// A single node reaches itself, whatever is closed.
+/// The controller port that must be open. `None` for a single node, which reaches itself whatever is closed.
 fn port(cx: &Subject<'_>) -> Option<u16> {
     if cx.is_single_node() {
         return None;

@@ -1,4 +1,4 @@
-//! KL130, KL133: different cluster ids within a cluster.
+//! KL130, KL133 and the founding check "cluster id": all nodes of a cluster must have the same cluster id.
 //!
 //! Formatting writes the cluster id to a node's disk, and the node sends it with each request to the quorum.
 //! The others answer a different id with `INCONSISTENT_CLUSTER_ID`, so that node never joins.
@@ -24,12 +24,13 @@ use given::Given;
 use knowledge::kafka::cluster_id::{IdSource, IdValue, checking_releases};
 use model::inferred::{Inferred, Obstacle};
 
-/// Many keep the id as a secret, so `--strict` does not ask for it.
+/// Many users keep the cluster id in a secret store, so `--strict` does not require it to be in the files.
 const RELIES_ON: Reliance =
     Reliance { lack: Lack::BeyondFiles, ..Reliance::on(&["cluster.id"], Members::All) };
 
 pub(crate) const CHECK: Founding = Founding { check: FoundingCheck::ClusterId, judge, relies_on: RELIES_ON };
 
+/// Reports cluster ids that differ. If there are none, the check only holds if the files show that all nodes get the same id.
 fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let ids = given::all(cx, effective);
 
@@ -68,7 +69,8 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     }))
 }
 
-/// Where the files spell the shared id differently. A disk has the spelling that Kafka has made of it.
+/// The span where the files spell the shared id in a second way. Ids from `meta.properties` are skipped, because Kafka has normalised
+/// those.
 fn second_spelling(ids: &[Given<'_>], shared: &str) -> Option<Span> {
     let with_id = ids.iter().filter(|given| given.value() == Some(shared));
     let mut spellings = with_id.filter_map(|given| match &given.id.value {
@@ -88,7 +90,7 @@ fn with_two_spellings(cx: &Subject<'_>, place: Span) -> Judgement {
     Err(Missing::beyond_files(what, place, "Spell it the same way on every node."))
 }
 
-/// Ids differ by their values, or by how they come about.
+/// The findings for ids that differ, either in their values or in how they are generated.
 fn contradictions(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Vec<Finding> {
     let mut by_origin = Vec::from_iter(random_cluster_id::check(cx));
     by_origin.extend(generated_ids::check(cx));
@@ -101,14 +103,15 @@ fn contradictions(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Vec<Finding> {
     by_value.into_iter().chain(secrets::check(cx, ids)).chain(by_origin).collect()
 }
 
+/// Whether an operator sets the cluster id of `node`, or both nodes are in the same deployment.
 fn has_same_maker(node: &Node, other: &Node) -> bool {
     let deployment = |node: &Node| node.process.map(|at| at.deployment);
     supply::is_left_to_operator(node, "cluster.id") || deployment(node) == deployment(other)
 }
 
-/// The id of all nodes. No two ids contradict each other here, so one that is not the same is unknown.
+/// The cluster id that all nodes get. No two ids contradict each other at this point, so an id that is not the same must be unknown.
 fn shared_id<'i, 'm>(cx: &Subject<'_>, first: &Node, ids: &'i [Given<'m>]) -> Result<&'i Given<'m>, Missing> {
-    // A format command that names no node counts for those that have none of their own.
+    // A format command that names no node applies to the nodes that have no id of their own.
     let without_own = cx.kraft_nodes().find(|node| effective(node).is_none());
 
     let mut shared: Option<(&Node, &Given<'m>)> = None;
@@ -139,6 +142,7 @@ fn not_known(cx: &Subject<'_>, node: &Node, given: &Given<'_>) -> Missing {
     Missing::beyond_files(format!("the cluster id of {node} is only known at run time"), place, help)
 }
 
+/// Explains why the files show no cluster id for `node`, and what would supply it.
 fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
     if !node.image_known {
         return in_unknown_image(cx, node);
@@ -176,7 +180,7 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
     )
 }
 
-/// The format command in such a script that is nearest to the node.
+/// The format command in a script for Windows that is nearest to the node. kraftlint does not read such scripts.
 fn format_for_windows(cx: &Subject<'_>, node: &Node) -> Option<Span> {
     let overlooked = Inferred::of(cx.model).overlooked.iter();
     let places =

@@ -1,4 +1,4 @@
-//! KL101: two nodes of a cluster with the same id.
+//! KL101 and the founding check "node ids": no two nodes of a cluster may have the same id.
 //!
 //! Brokers and controllers share one set of ids, but no node checks that when it starts. Later, the second
 //! broker with an id cannot register, and the second controller shuts down.
@@ -24,6 +24,7 @@ const KEYS: &[&str] = &["node.id", "broker.id"];
 pub(crate) const CHECK: Founding =
     Founding { check: FoundingCheck::NodeIds, judge, relies_on: Reliance::on(KEYS, Members::All) };
 
+/// Reports duplicate ids. If there are none, the check only holds if every node is in the files and has a known id.
 fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let by_id = nodes_by_id(cx);
 
@@ -51,6 +52,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     }
     cx.all_nodes()?;
 
+    // An id that is still shared here belongs to alternatives, of which only one runs at a time.
     let mut shared = by_id.iter().filter(|(_, nodes)| nodes.len() > 1);
     shared.clone().try_for_each(|(id, nodes)| alternatives::only_stand_in(cx, *id, nodes))?;
     let Some((id, nodes)) = shared.next() else { return Ok(Outcome::Holds(compared(cx, &by_id))) };
@@ -61,11 +63,11 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     Ok(Outcome::Holds(alternatives::describe(cx, *id, nodes) + &more))
 }
 
-/// `host1 has 1, host2 has 2`; for many nodes, only the ids.
+/// Describes the ids for the summary: `host1 has 1, host2 has 2`. For many nodes, it only lists the ids.
 fn compared(cx: &Subject<'_>, by_id: &BTreeMap<i32, Vec<&Node>>) -> String {
     const MOST_NAMED: usize = 3;
     const MOST_LISTED: usize = 9;
-    // Their names are often made up, as `setup-2` is for the second file that a script writes.
+    // The names of these nodes are often generated, such as `setup-2` for the second file that a script writes.
     let is_nameless =
         |node: &Node| node.process.is_none() && (node.is_written_by_script || cx.is_picked(node.anchor.file));
     if by_id.len() > MOST_NAMED || by_id.len() > 1 && cx.members().any(is_nameless) {
@@ -110,7 +112,7 @@ fn gets_id_from_zookeeper(node: &Node) -> bool {
     !node.is_kraft() && (node.id_setting().is_none() || node.id() == Some(-1))
 }
 
-/// Makes sure that the node has a known id, and runs only once with it.
+/// Fails with what is missing, unless the node has a known id and runs only once with that id.
 fn was_compared(cx: &Subject<'_>, node: &Node, by_id: &BTreeMap<i32, Vec<&Node>>) -> Result<(), Missing> {
     let Some(id @ 0..) = node.id() else {
         return Err(cx.missing(node, node.id_setting().map_or("node.id", Setting::key)));

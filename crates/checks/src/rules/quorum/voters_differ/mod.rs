@@ -1,7 +1,7 @@
-//! The check of the voters, and KL116: voter lists that are not the same set on all nodes.
+//! KL116 and the founding check "voters": all nodes of a cluster must list the same set of voters.
 //!
-//! Kafka never compares the lists. Each node counts votes and looks for the leader by its own, so the
-//! cluster may work until the wrong controller wins an election.
+//! Kafka never compares the lists. Each node counts votes and looks for the leader according to its own list, so the cluster may work
+//! until the wrong controller wins an election.
 
 mod agreed;
 mod mismatch;
@@ -19,7 +19,7 @@ use mismatch::{Mismatch, Outcome};
 
 const SAME_LIST: &str = "Use the same voter list on every node, brokers included.";
 
-/// How many other lists a finding shows.
+/// The maximum number of other voter lists that a finding shows.
 const MOST_SHOWN: usize = 16;
 
 pub(crate) const CHECK: Founding = Founding {
@@ -37,7 +37,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     Ok(outcome::Outcome::Broken)
 }
 
-/// One finding for each list that differs from the reference.
+/// One finding for each voter list that differs from the reference, which is the list most likely to be right.
 fn compare(cx: &OneCluster<'_>) -> Sink {
     let mut out = Sink::new();
     let lists: Vec<&Listed<'_>> = cx.listed().iter().filter(|list| !list.voters.incomplete).collect();
@@ -59,7 +59,8 @@ fn compare(cx: &OneCluster<'_>) -> Sink {
     out
 }
 
-/// Older baselines take a name without its domain, or the port inside a container, for the right one.
+/// The node and file by which older baselines identify this finding. They treated a name without its domain, or the port inside a
+/// container, as the right value, and so reported the other node.
 fn former_owner(
     cx: &OneCluster<'_>,
     Mismatch { reference, differences, .. }: &Mismatch<'_>,
@@ -92,10 +93,11 @@ fn finding(mismatch: &Mismatch<'_>, agreeing: &[&Node]) -> Finding {
         _ => "not the same on every node".to_owned(),
     };
 
-    // Whatever its effect is, the election goes by the lists.
+    // The harm is set explicitly: whatever effect `with_help` chooses, the election depends on the lists.
     Finding::at(Code::KL116, place, message).harm(Harm::BlocksLink).label(label).node(list.node).key(VOTERS)
 }
 
+/// Adds labels on the lists of the other nodes, and on the further entries that differ.
 fn with_evidence(mut finding: Finding, mismatch: &Mismatch<'_>, lists: &[&Listed<'_>]) -> Finding {
     let others = lists.iter().filter(|other| other.node != mismatch.list.node);
     for other in others.take(MOST_SHOWN) {

@@ -1,4 +1,4 @@
-//! KL401 and the founding check "message sizes": do the limits of producers, brokers and topics fit?
+//! KL401 and the founding check "message sizes": the size limits of producers, brokers and topics must fit together.
 //!
 //! The producer applies its `max.request.size`. Then the leader of the partition applies the limit of a request
 //! (KL403), and the topic's `max.message.bytes` or else its own `message.max.bytes`. Nothing compares them in
@@ -32,6 +32,7 @@ pub(super) const CHECK: Founding = Founding {
 
 const NO_LIMIT: &str = "no client limit was found";
 
+/// Reports size limits that do not fit. If there are none, the check only holds if no limit that matters is unknown (`gaps`).
 fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let brokers = possible_brokers(cx, cx.cluster);
     let (producers, misplaced) = (Producers::of(cx), Misplaced::on(&brokers));
@@ -82,7 +83,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     Ok(Outcome::Holds(format!("{}; {}", most_sent(&producers, most), limits.describe_lowest())))
 }
 
-/// What the producers send, if the highest of their limits is `most`.
+/// Describes the largest message that the producers send, for the summary. `most` is the highest of their limits.
 fn most_sent(producers: &Producers<'_>, most: i64) -> String {
     let largest = producers.known.iter().filter(|producer| producer.bytes == most);
     let buffers = Option::<Vec<_>>::from_iter(largest.map(|producer| producer.buffer));
@@ -96,7 +97,7 @@ fn most_sent(producers: &Producers<'_>, most: i64) -> String {
     }
 }
 
-/// `has_limit`: some producer sets one.
+/// All findings about the size limits of the cluster. `has_limit` says whether any producer sets a limit.
 fn findings(
     cx: &Subject<'_>,
     brokers: &[&Node],
@@ -122,7 +123,7 @@ fn findings(
         }
     }
 
-    // The limits that take effect come first.
+    // A limit that Kafka ignores is only reported if the limits that take effect have no problem.
     let producers = Vec::from_iter(reaching.iter().map(|one| one.producer));
     let ignored = if has_fault(&found) { None } else { misplaced.check(brokers, &producers, &limits.files) };
     found.extend(ignored.or_else(|| producers_keep_default::check(cx, brokers, &of_brokers, has_limit)));
@@ -134,7 +135,7 @@ fn has_fault(found: &[Finding]) -> bool {
     found.iter().any(|finding| finding.is_serious())
 }
 
-/// Only the brokers have limits, and those agree.
+/// The result if no producer was found: only the brokers have limits, and no finding says that those differ.
 fn without_producers(
     cx: &Subject<'_>,
     brokers: &[&Node],
@@ -159,7 +160,7 @@ fn without_producers(
     does_not_apply(NO_LIMIT)
 }
 
-/// False for a single broker, where nothing is compared.
+/// Whether all brokers have the same `message.max.bytes`. False for a single broker, because nothing is compared then.
 fn have_one_limit(cx: &Subject<'_>, brokers: &[&Node]) -> bool {
     let limit = |node: &Node| cx.value(node, MESSAGE_MAX_BYTES).ok().and_then(number);
     let [first, others @ ..] = brokers else { return false };
@@ -167,7 +168,7 @@ fn have_one_limit(cx: &Subject<'_>, brokers: &[&Node]) -> bool {
     !others.is_empty() && others.iter().all(|other| limit(other) == expected)
 }
 
-/// One KL401 points to the misplaced limits of all brokers.
+/// Hides KL506 on the lines that a KL401 finding points to, because one KL401 covers the misplaced limits of all brokers.
 pub(super) fn hide_misplaced_limits(cx: &Context<'_>, found: &mut [Finding]) {
     let own = found.iter().filter(|one| one.code == Code::KL401 && one.is_serious());
     let lines =

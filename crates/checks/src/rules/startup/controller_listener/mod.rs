@@ -1,4 +1,5 @@
-//! KL210, KL216: each node names its controller listeners, and none of them is the inter-broker listener.
+//! KL210, KL216 and the founding check "controller listener": each node must name its controller listeners, and none of them may be the
+//! inter-broker listener.
 //!
 //! Kafka removes the controller listeners from those that a broker advertises. It then cannot find the
 //! inter-broker listener among the rest, and refuses to start.
@@ -23,13 +24,15 @@ pub(crate) const CHECK: Founding = Founding {
     relies_on: Reliance::on(&[NAMES, BY_NAME, BY_PROTOCOL, ROLES], Members::Any),
 };
 
-/// The result for one node.
+/// The result of comparing one node's controller listeners with its inter-broker listener.
 enum Compared {
+    /// The listeners differ, as they should.
     Differ,
-    /// They differ, unless its unknown image chooses an inter-broker listener.
+    /// The listeners differ, unless the node's unknown image chooses another inter-broker listener.
     DifferByDefault,
-    /// Kafka does not look at its inter-broker listener.
+    /// Kafka ignores the inter-broker listener of this node.
     Unused,
+    /// Kafka refuses to start, or may do so.
     Refused(Box<Finding>),
 }
 
@@ -70,7 +73,8 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     Ok(Outcome::Holds(compared + condition))
 }
 
-/// Both names, if all brokers have the same ones. Anything but a plain name may be a secret.
+/// Names both listeners for the summary, if all brokers have the same ones. Only plain names are shown, because anything else may be a
+/// secret.
 fn shared_names(cx: &Subject<'_>) -> Option<String> {
     let mut brokers = cx.quorum_users().filter(|node| node.is_broker() || !node.is_kraft());
     let first = brokers.next()?;
@@ -122,7 +126,7 @@ fn inter_broker<'m>(cx: &Subject<'m>, node: &'m Node) -> Result<InterBroker<'m>,
         return Ok(known);
     }
 
-    // Kafka refuses both keys together, so no unseen setting overrules a protocol.
+    // Kafka refuses to start with both keys, so if the protocol is set, no unknown setting can override it.
     match (node.settings.get(BY_NAME), node.lookup(BY_PROTOCOL)) {
         (None, Lookup::Set(setting)) => {
             Ok(InterBroker::ByProtocol(setting, cx.value(node, BY_PROTOCOL)?.to_uppercase()))
@@ -132,17 +136,19 @@ fn inter_broker<'m>(cx: &Subject<'m>, node: &'m Node) -> Result<InterBroker<'m>,
     }
 }
 
-/// Without a listener of this name, something that we do not see must choose another one.
+/// Whether the node has a listener called `PLAINTEXT`. If not, a setting that kraftlint cannot see must choose another inter-broker
+/// listener.
 fn has_default_listener(node: &Node) -> bool {
     node.listeners().is_some_and(|(_, all)| all.named("PLAINTEXT").is_some())
 }
 
-/// On a node that is only a controller, Kafka minds a listener that is chosen by name, from 4.0 on.
+/// Whether Kafka validates the inter-broker listener of a node that is only a controller. It does from 4.0 on, if the listener is
+/// chosen by name.
 fn minds_name_as_controller(node: &Node) -> bool {
     node.settings.get(BY_NAME).is_some() && node.versions.meets(VersionSet::since((4, 0, 0)))
 }
 
-/// KL210.
+/// KL210: the node names no controller listener.
 fn without_names(cx: &Context<'_>, node: &Node) -> Option<Finding> {
     let has_none = match node.controller_names() {
         Some((_, names)) => names.iter().next().is_none(),
@@ -160,7 +166,7 @@ fn without_names(cx: &Context<'_>, node: &Node) -> Option<Finding> {
     refusal(node, refusing, RefusedBy::Config, listeners::no_controller_names(cx, node))
 }
 
-/// KL216, unless the node may start all the same.
+/// KL216: the controller listener `name` is also the inter-broker listener. `None` if the node may still start.
 fn shared_listener(
     cx: &Subject<'_>,
     node: &Node,
@@ -193,11 +199,11 @@ fn shared_listener(
         return refusal(node, VersionSet::since((4, 0, 0)), RefusedBy::Config, finding);
     }
 
-    // Its roles are not written down. Up to 3.9, it starts if it becomes only a controller.
+    // The files do not show the node's roles. Up to 3.9, it starts if it is only a controller, so this is only a warning.
     Some(finding::on_broker(cx, node, inter_broker, name).severity(Severity::Warning).node(node))
 }
 
-/// 3.0 starts if the listener is advertised with another address than it is opened with.
+/// Whether Kafka 3.0 may still start. It does if the listener is advertised with another address than the one that it binds to.
 fn starts_on_3_0(node: &Node, name: &str) -> bool {
     let Some((_, advertised)) = node.advertised() else { return !node.is_complete() };
     let Some(offered) = advertised.named(name) else { return !advertised.names_known() };

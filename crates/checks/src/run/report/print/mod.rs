@@ -1,4 +1,5 @@
-//! Puts faults into words. Apart from masking, only this folder reads a message or a help.
+//! Turns findings into `Diagnostic`s, worded for their platform. Apart from the masking of secrets, only this folder reads a message or
+//! a help text.
 
 mod blamed;
 mod clients;
@@ -29,7 +30,7 @@ use model::stage::Stages;
 use repeats::{Gist, Printed, SameFaults};
 use stage_names::{is_proven_plain_start, stage_names};
 
-/// A diagnostic for each fault, which points into the user's own files.
+/// Builds a diagnostic for each problem. Its locations are in the user's own files, not in rendered output.
 pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -> Vec<Printed<'m>> {
     let users = Users::new(cx.model);
     let secrets = Secrets::new(cx.sources);
@@ -56,7 +57,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -
     let earlier_nodes = help::EarlierNodes::default();
     let mut printed = Vec::with_capacity(known.len());
     for (mut fault, gist, variants) in known {
-        // Other clusters are compared by their findings as the rules have made them.
+        // This comes before the help text is completed, because other clusters are compared by their findings as the rules made them.
         let owners = Owners::new(cx, &fault.first);
         let has_same_help = help::is_same_for_all(cx, &fault);
         help::complete(cx, &mut fault, has_same_help, &earlier_nodes);
@@ -90,6 +91,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -
             finding.former_owner = former_names.owner(cx, finding);
         }
         let stage = stage_of(cx, finding).filter(|_| !finding.code.is_about_change());
+        // Files saved from running nodes are copies, so editing them would change no node.
         let saved = &Finished::of(cx.model).files;
         finding.fixes.retain(|fix| fix.edits.iter().all(|edit| !saved.contains(&edit.span.file)));
         for label in [&mut finding.primary].into_iter().chain(&mut finding.related) {
@@ -120,7 +122,8 @@ fn is_about_one_workload(cx: &Context<'_>, finding: &Finding) -> bool {
     HashSet::from_iter(nodes.map(|node| cx.model.workload_name(node))).len() <= 1
 }
 
-/// A fault of a plain unit has the same fingerprint whether or not it is known which hosts get the unit.
+/// Whether the finding is about a systemd unit that is copied to hosts unchanged. Its fingerprint must be the same whether or not those
+/// hosts are known.
 fn is_about_copied_unit(cx: &Context<'_>, finding: &Finding) -> bool {
     let file = cx.sources.file(finding.primary.span.file);
     let is_unit = file.name().ends_with(".service") || unit_of_drop_in(file.name()).is_some();
@@ -147,7 +150,7 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
     if nodes.iter().any(|node| cx.model.is_numbered(node)) {
         workloads.extend(nodes.iter().map(|node| cx.model.workload_name(node).to_owned()));
     } else {
-        // Settings also know the node of a stage by its plain name.
+        // `kraftlint.toml` may also refer to the node of a stage by its name without the stage.
         let names = || nodes.iter().map(|node| &node.name).chain(&finding.program);
         let stages = Stages::of(cx.model);
         if names().any(|name| stages.plain_name(name).is_some()) {
