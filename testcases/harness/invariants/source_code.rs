@@ -118,7 +118,7 @@ fn order_of_stages(complaints: &mut Complaints) {
             let is_above = |path: &str| module(path).is_none_or(|other| other <= own);
             let in_order =
                 used.strip_prefix('{').map_or(is_above(used), |list| list.split(',').all(is_above));
-            complaints.check(in_order, || format!("{name}:{number} uses a later stage: {}", line.trim()));
+            complaints.check(in_order, || format!("{name}:{number} uses a later phase: {}", line.trim()));
         }
     }
     complaints.check(looked > 50, || format!("only {looked} uses were found"));

@@ -104,7 +104,9 @@ pub(crate) fn settle(found: &mut Vec<Finding>, model: &Model) {
             true
         }
         Some(Settled::ByLibrary(refusing)) => {
-            (d.only_in, d.severity) = (Some(*refusing), Severity::Info);
+            d.only_in = Some(*refusing);
+            // The client's library is probably none of the releases that refuse it.
+            d.lower(Severity::Info, "");
             true
         }
         Some(Settled::AsFound) | None => true,

@@ -62,14 +62,14 @@ pub(crate) fn allow_upgrades(found: &mut [Finding], earlier: &Model, now: &Loade
 fn not_upgraded_yet(warning: &Finding, node: &Node, controller: &Node, release: MinorRelease) -> Finding {
     let message = format!("{node} still runs Kafka {release}, while {controller} has a newer release");
     let mut hint = Finding::new(Code::KL508, warning.primary.span, message)
-        .severity(Severity::Info)
         .label("not upgraded yet")
-        .help(
-            "This is only a hint because the cluster was already in the earlier files, and its disks keep their \
-             metadata version. Upgrade all nodes before you finalize the upgrade.",
-        )
         .node(node)
         .node(controller);
+    hint.lower(
+        Severity::Info,
+        "This is only a hint because the cluster was already in the earlier files, and its disks keep their \
+         metadata version. Upgrade all nodes before you finalize the upgrade.",
+    );
     (hint.cluster, hint.related) = (warning.cluster, warning.related.clone());
     hint
 }

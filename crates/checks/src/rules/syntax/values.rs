@@ -76,28 +76,40 @@ fn retyped(cx: &Context<'_>, name: &Text, text: &Text, key: &str) -> Option<Find
     Some(finding)
 }
 
-/// Quotes in the `--env-file` of `docker run`, which keeps them.
+/// Quotes in an env file that `docker run` or make reads. Both keep them.
 fn quoted(cx: &OneNode<'_>, setting: &Setting) -> Option<Finding> {
     let value = setting.value.slice();
     let sign = value.as_str().chars().next().filter(|sign| matches!(sign, '"' | '\''))?;
-    let deployment = cx
-        .model
-        .deployment_of(cx.node.process)
-        .filter(|deployment| deployment.platform.starts_one_by_one())?;
-    value
-        .known()?
-        .get(1..)
-        .filter(|rest| rest.ends_with(sign) && !deployment.files.contains(&setting.name.file()))?;
+    let deployment = cx.model.deployment_of(cx.node.process)?;
+    value.known()?.get(1..).filter(|rest| rest.ends_with(sign))?;
+    let help = if deployment.platform.starts_one_by_one() && !deployment.files.contains(&setting.name.file())
+    {
+        "Unlike Compose, `docker run --env-file` takes each line as it is. Remove the quotes."
+    } else if is_exported_by_make(cx, value) {
+        "Unlike Compose, make keeps the quotes of a file that it includes, and the exported value wins. Remove the quotes."
+    } else {
+        return None;
+    };
+
     let message = format!("the quotes are part of the value of {}", setting.name);
     let finding = Finding::at(Code::KL014, value, message)
         .label("the container gets the quotes too")
-        .help("Unlike Compose, `docker run --env-file` takes each line as it is. Remove the quotes.")
+        .help(help)
         .key(setting.key());
     let finding = without_quotes(finding, value);
     Some(match FORMED.contains(&setting.key()) {
         true => finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Config)),
         false => finding,
     })
+}
+
+/// Whether a variable brings the outer quotes of its line in an env file along. Compose and the shell would have removed them.
+fn is_exported_by_make(cx: &OneNode<'_>, value: Slice<'_>) -> bool {
+    let file = cx.sources.file(value.span().file);
+    let from_sign = file.bytes().get(value.span().range().start.saturating_sub(1)..).unwrap_or_default();
+    let is_whole =
+        from_sign.strip_prefix(b"=").is_some_and(|rest| rest.starts_with(value.as_str().as_bytes()));
+    is_whole && value.uses().next().is_some() && by_name::is_env_file(file.name()) && file.name() != "--env"
 }
 
 /// An extra line in a variable's value, which becomes a separate setting in the properties file that the image writes.

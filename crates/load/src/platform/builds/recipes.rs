@@ -30,8 +30,8 @@ pub(super) fn of_service(process: &Process) -> Option<Recipe> {
 
 /// `images/broker/Dockerfile` is for an image called `broker`.
 pub(super) fn of_folder(reader: &Reader<'_>, dockerfile: &str) -> Option<Recipe> {
-    let (folder, name) = reader.names.below_root(dockerfile).rsplit_once('/')?;
-    let image = by_name::DOCKERFILES.contains(&name).then(|| path::file_name(folder).to_owned())?;
+    let folder = reader.names.below_root(dockerfile).strip_suffix(by_name::DOCKERFILE)?.strip_suffix('/')?;
+    let image = path::file_name(folder).to_owned();
     let build = Build { folder: Some(path::parent(dockerfile).to_owned()), ..Build::default() };
     Some(Recipe { image, build })
 }

@@ -277,7 +277,8 @@ impl<'r, 'f> Resolver<'r, 'f> {
         used.retain(|(name, _)| self.is_used(name.as_str(), start));
         for assignment in &command.assignments {
             // make passes on the quotes that Compose would remove, and its value wins.
-            let is_new = !is_read_by_compose(&assignment.file, start) || assignment.value.starts_with(['"', '\'']);
+            let is_new =
+                !is_read_by_compose(&assignment.file, start) || assignment.value.starts_with(['"', '\'']);
             if is_new && self.is_used(&assignment.name, start) {
                 used.extend(self.open(assignment));
             }
