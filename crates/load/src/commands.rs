@@ -8,7 +8,6 @@ use crate::shared::known_starts;
 use crate::shared::prelude::*;
 use model::Platform;
 use model::commands::Origin;
-use model::inferred::Inferred;
 use reading::source::role_of;
 
 /// A step in YAML is only parsed if it has a word of a command that somebody asks for.

@@ -5,7 +5,6 @@ use crate::shared::prelude::*;
 use model::Aspect;
 use model::caveats::Extent;
 use model::doubts::{About, Cause, Doubt, Target};
-use model::inferred::Inferred;
 use reading::compose::Problem;
 
 const EXCERPT: &str = "only a part of its file is shown";

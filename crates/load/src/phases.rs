@@ -11,9 +11,8 @@ use crate::{
     setup_scripts, size_limits, start_environments, test_data, unknown_variables, unread,
 };
 use model::finished::{Finished, View};
-use model::inferred::Inferred;
 use model::{Loaded, Places};
-use reading::source::{Files, Filtered};
+use reading::source::Filtered;
 
 /// Reads everything below `roots` and builds the model.
 pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loaded {

@@ -9,7 +9,7 @@ use knowledge::script::Created;
 use model::{Absent, Paths};
 use reading::compose::{self, Problem};
 use reading::container::MountKind;
-use reading::source::{Files, Kind};
+use reading::source::has_ignore_pattern;
 
 /// Looks at these paths.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> Paths {
@@ -194,7 +194,8 @@ impl Looker<'_> {
         let has_gitignore = |folder: &str| self.files.kind(&path::join(folder, ".gitignore")) == Kind::File;
         let above = self.up_to_top(path::parent(file));
         Absent {
-            ignored: self.files.is_ignored(file),
+            // In a named folder that git ignores, files are searched, but a missing one still cannot be committed.
+            ignored: self.files.is_ignored(file) || has_ignore_pattern(self.files, &self.absolute(file)),
             sample: example_of(self.files, file),
             repository: above.iter().any(|folder| self.is_top(folder) || has_gitignore(folder)),
             written: self.created.has(file),

@@ -81,7 +81,7 @@ pub enum About {
     /// The node is in one cluster with the other nodes.
     OneCluster,
     /// The parts of a cluster belong together. See [`crate::guessed_joins`].
-    Joined,
+    JoinedByVoter,
     /// The client or topic is for the cluster that it is compared with. A subject is the host that a script has as its default.
     Together,
     /// Its target is deployed with these files, in the order in which they were read.

@@ -1,5 +1,5 @@
 //! What kraftlint writes changes no finding: a run passes with the baseline that was just created, and a baseline or a saved
-//! report that only lies in the folder is no use of the files that it names.
+//! report that is in the folder does not make the files that it names count as used.
 
 use libtest_mimic::Trial;
 use reading::source::path;

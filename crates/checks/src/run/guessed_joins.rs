@@ -1,4 +1,4 @@
-//! The guess that nodes are one cluster makes no finding less severe that they also have as separate clusters.
+//! Marks the findings that also hold if nodes that were joined by a guess are separate clusters, so that `weigh` does not lower them.
 
 use super::search;
 use super::table::CHECKS;

@@ -118,7 +118,6 @@ pub fn find<'t>(
     file: &'t str,
     text: &'t str,
 ) -> impl Iterator<Item = (&'static Library, std::ops::Range<usize>, bool)> + 't {
-    let file = if by_name::DOCKERFILES.contains(&file) { by_name::DOCKERFILE } else { file };
     LIBRARIES.iter().filter(move |row| row.file == file).filter_map(move |library| {
         let start = text.find(library.mark)?;
         let end = start + library.mark.len();

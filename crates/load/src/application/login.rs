@@ -10,7 +10,6 @@ use crate::shared::prelude::*;
 use knowledge::kafka::listener::PROTOCOLS;
 use model::ClientKind;
 use reading::comments;
-use reading::source::Kind;
 
 /// How the names of variables end that decide a login in many applications, and Kafka's keys for them.
 const VARIABLES: [(&str, &str); 5] = [
@@ -264,8 +263,8 @@ impl Look<'_, '_> {
 
     /// The folder of the whole program that has settings in `folder`.
     fn top(&self, folder: &str) -> String {
-        let is_top =
-            |top: &&str| by_name::find_in(self.reader.files, top, &by_name::DEPENDENCY_FILES).is_some();
+        let signs = [&by_name::BUILD_FILES[..], &by_name::DEPENDENCY_FILES].concat();
+        let is_top = |top: &&str| by_name::find_in(self.reader.files, top, &signs).is_some();
         let above = || path::upwards(folder).take_while(|above| above.len() >= self.reader.names.root.len());
         above().find(is_top).or_else(|| above().last()).unwrap_or(folder).to_owned()
     }

@@ -3,7 +3,6 @@
 use super::view::Container;
 use crate::shared::prelude::*;
 use knowledge::image::scripts::mentions_entrypoint;
-use reading::source::Kind;
 use reading::text::Holes as _;
 
 /// An image brings its own folders below these.

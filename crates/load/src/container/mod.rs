@@ -22,7 +22,6 @@ mod view;
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use model::inferred::Inferred;
 use model::stage::Stages;
 use model::{DeploymentRef, Document, Instance, Phase};
 pub(crate) use process::Containers;

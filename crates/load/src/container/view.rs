@@ -17,7 +17,6 @@ use knowledge::secret::is_secret_key;
 use model::EndpointKind;
 use reading::container::Gap;
 use reading::container::Words;
-use reading::source::Files;
 
 /// Whom the variables of a server in a container are meant for. `claims` finds it out.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]

@@ -10,7 +10,6 @@ use crate::shared::prelude::*;
 use model::handling::Handling;
 use model::started::{Started, WholeStart};
 use model::storage::disks::DataDir;
-use reading::source::Kind;
 
 /// Reads them for one node.
 pub(super) struct Commands<'c> {

@@ -10,9 +10,7 @@ use crate::shared::dockerfiles::is_dockerfile;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use reading::compose::Problem;
-use reading::source::{
-    Content, Files, ReadError, is_cloud_config, is_user_data, may_be_tracked, role_of_named,
-};
+use reading::source::{Content, ReadError, is_cloud_config, is_user_data, may_be_tracked, role_of_named};
 
 /// The files below the roots.
 pub(crate) struct Found {

@@ -3,7 +3,6 @@
 use super::notes::{Aspect, Cause, Doubt, Notes, Whom};
 use crate::shared::prelude::*;
 use model::Platform;
-use model::inferred::Inferred;
 use model::scripted::Scripted;
 use reading::source::role_of;
 

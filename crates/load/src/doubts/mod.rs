@@ -25,7 +25,6 @@ use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use model::doubts::{Cause, Target};
-use model::inferred::Inferred;
 use model::{Aspect, Clusters};
 use notes::Notes;
 use reading::budget::{Budget, beyond};

@@ -8,7 +8,6 @@ use std::collections::BTreeMap;
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use model::doubts::{About, Doubt, Target};
-use model::inferred::Inferred;
 use model::{Aspect, DeploymentRef, Platform, Resolved, Stack, quorum};
 
 /// Whom a doubt concerns. A file says nothing about what is outside its [setup](Model::setup), unless that uses it.

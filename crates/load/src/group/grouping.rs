@@ -10,8 +10,8 @@
 //! 3. A node that a wrong voter or a repeated id has cut off joins the nodes next to it (`strays`).
 //! 4. Nodes that name no quorum are grouped by the location of their files (`side_by_side`).
 //!
-//! Property files that may be unused are added last (`beside_containers`). Complete clusters are never merged: ten examples in one
-//! folder are ten clusters.
+//! Property files that may be unused are added last (`beside_containers`). Two complete clusters of several nodes each are never
+//! merged: ten examples in one folder are ten clusters. Step 3 may move a single node that is complete by itself.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -96,7 +96,7 @@ pub(crate) fn group(
         grouper.run(&stage);
         let mut found = grouper.finish(&stage);
         copied_list::separate(&mut found, model);
-        guesses.by_voter.extend(strays::bring_home(&mut found, model, sources));
+        guesses.by_voter.extend(strays::join_strays(&mut found, model, sources));
         guesses.side_by_side.extend(side_by_side::join(&mut found, model, sources));
         guesses.side_by_side.extend(beside_containers::join_brokers(&mut found, model));
         clusters.extend(found);

@@ -21,7 +21,6 @@ use crate::select::Selected;
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
 use model::doubts::{About, Doubt, Target};
-use model::inferred::Inferred;
 use model::unused_files::may_all_be_unused;
 use model::{Cluster, Clusters};
 
@@ -43,7 +42,7 @@ pub(crate) fn clusters(
     assume_copies_run(&reader.sources, model, selected);
     let guess = Doubt::assumed(About::OneCluster, SIDE_BY_SIDE);
     Inferred::of_mut(model).doubts.add(guess, guesses.side_by_side.into_iter().map(Target::Node));
-    assume_one_cluster(model, &clusters, guesses.by_voter, selected);
+    record_guessed_joins(model, &clusters, guesses.by_voter, selected);
 
     // Clients and commands could not tell a second cluster from the containers that it repeats.
     let is_second = |cluster: &Cluster| {
@@ -61,7 +60,12 @@ pub(crate) fn clusters(
 }
 
 /// Records the `parts` that have joined a cluster by a guess, and the files that are only assumed to be no variants.
-fn assume_one_cluster(model: &mut Model, clusters: &Clusters, parts: Vec<Vec<NodeRef>>, selected: &Selected) {
+fn record_guessed_joins(
+    model: &mut Model,
+    clusters: &Clusters,
+    parts: Vec<Vec<NodeRef>>,
+    selected: &Selected,
+) {
     let mut joined = HashMap::default();
     for part in &parts {
         for (node, first) in part.iter().zip(part.first().into_iter().cycle()) {
@@ -79,7 +83,7 @@ fn assume_one_cluster(model: &mut Model, clusters: &Clusters, parts: Vec<Vec<Nod
     }
 
     let inferred = Inferred::of_mut(model);
-    inferred.doubts.add(Doubt::assumed(About::Joined, SAME_VOTER), in_doubt);
+    inferred.doubts.add(Doubt::assumed(About::JoinedByVoter, SAME_VOTER), in_doubt);
     inferred.joined_by_guess = joined;
 }
 

@@ -19,7 +19,11 @@ const MAX_COMPARED: usize = 16;
 type Places<'m, K> = BTreeMap<K, BTreeMap<usize, &'m Node>>;
 
 /// Moves strays to the cluster that they were meant for. Returns the nodes of each stray for which that is a guess.
-pub(crate) fn bring_home(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources) -> Vec<Vec<NodeRef>> {
+pub(crate) fn join_strays(
+    clusters: &mut Vec<Cluster>,
+    model: &Model,
+    sources: &Sources,
+) -> Vec<Vec<NodeRef>> {
     if clusters.len() < 2 {
         return Vec::new();
     }
@@ -65,7 +69,7 @@ fn move_to_same_voter(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sour
         let Some((&home, peer)) = near.iter().min_by_key(|(at, _)| Reverse(size(**at))) else { continue };
         for (&stray, node) in near.iter().filter(|(at, _)| **at != home) {
             let Some((own, other)) = clusters.get(stray).zip(clusters.get(home)) else { continue };
-            if is_cut_off(model, own, other, [node, peer]) {
+            if belongs_to(model, own, other, [node, peer]) {
                 guessed.push(own.nodes.clone());
                 move_nodes(
                     clusters,
@@ -107,7 +111,7 @@ fn move_nodes(clusters: &mut [Cluster], positions: [usize; 2], model: &Model, wh
 }
 
 /// Whether `stray` is meant for `home`, given a node of each that lists the same voter.
-fn is_cut_off(model: &Model, stray: &Cluster, home: &Cluster, [node, peer]: [&Node; 2]) -> bool {
+fn belongs_to(model: &Model, stray: &Cluster, home: &Cluster, [node, peer]: [&Node; 2]) -> bool {
     // Two whole clusters stay apart, even if one of their files has the list of the other.
     let is_whole = |cluster: &Cluster| cluster.complete && cluster.nodes.len() > 1;
     if stray.nodes.is_empty() || is_whole(stray) && is_whole(home) {

@@ -3,7 +3,6 @@
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::setups::Setups;
-use model::inferred::Inferred;
 
 /// Records the nodes with SASL whose setup has such a file.
 pub(super) fn find(reader: &Reader<'_>, model: &mut Model) {

@@ -2,7 +2,7 @@
 
 use crate::shared::prelude::*;
 use model::Saved;
-use reading::source::{File, Files, Glob};
+use reading::source::{File, Glob};
 
 /// How a shell script was saved, unless git converts its CRLF to LF.
 pub(super) fn saved(files: &dyn Files, source: &File) -> Option<Saved> {

@@ -5,7 +5,7 @@ use std::hash::Hash;
 use crate::shared::prelude::*;
 use crate::shared::standalone;
 use model::Meta;
-use reading::source::{self, Files};
+use reading::source::{self};
 
 /// Gives each `meta.properties` to its node.
 pub(super) fn assign(reader: &Reader<'_>, model: &mut Model, mut metas: Vec<Meta>) {

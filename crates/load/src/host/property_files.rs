@@ -22,7 +22,7 @@ use model::{ClientKind, Connector, Document, DocumentKind, given};
 use reading::jinja::ANY_LINES;
 use reading::properties;
 use reading::source::role_of;
-use reading::source::{self, Files};
+use reading::source::{self};
 
 /// Reads every property file and adds to the model what it configures.
 pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {

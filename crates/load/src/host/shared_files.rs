@@ -1,7 +1,6 @@
 //! The file of a controller that several containers mount, and start with a program that is not followed, such as supervisord.
 
 use crate::shared::prelude::*;
-use model::inferred::Inferred;
 
 /// Records the voters that are named like these containers. Each probably gets an id of its own at its start.
 pub(super) fn find(reader: &Reader<'_>, model: &mut Model) {

@@ -8,7 +8,6 @@ use crate::shared::search::Search;
 use crate::shared::setups::Setups;
 use crate::shared::{owner, signs, standalone, template};
 use model::Document;
-use model::inferred::Inferred;
 use reading::container::UNFILLED_TEMPLATE;
 use reading::jinja::{self, Syntax};
 use reading::source::role_of;

@@ -3,7 +3,6 @@
 use crate::shared::owner::TOPIC_NAMES;
 use crate::shared::prelude::*;
 use knowledge::kafka::placeholder;
-use model::inferred::Inferred;
 use model::{Topic, TopicFile};
 
 const LIMIT: &str = "max.message.bytes";

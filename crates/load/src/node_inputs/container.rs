@@ -7,7 +7,6 @@ use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use knowledge::image::dockerfile;
 use model::Platform;
-use model::inferred::Inferred;
 use model::inputs::{self, Content, Part, Parts, Takes};
 use model::subject::{Route, Subject};
 use reading::compose::Build;

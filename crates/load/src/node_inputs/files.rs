@@ -5,7 +5,7 @@ use std::cell::{Cell, OnceCell, RefCell};
 use crate::shared::prelude::*;
 use model::inputs::{self, Content, File, Part, Parts, Takes};
 use model::subject::{Route, Subject};
-use reading::source::{Glob, Kind, ReadError};
+use reading::source::{Glob, ReadError};
 
 const MAX_FILES: usize = 2000;
 const TOO_MANY_FILES: &str = "it has more than 2000 files";

@@ -11,7 +11,6 @@ use crate::shared::{signs, standalone};
 use crate::unread;
 use knowledge::image::samples::is_sample;
 use model::finished::Finished;
-use model::inferred::Inferred;
 use reading::compose::Problem;
 use reading::properties;
 use reading::source::role_of;

@@ -1,5 +1,6 @@
 //! What a file or a container says about a node, in any syntax.
 
+use crate::shared::limit_names::is_in_name;
 use std::ops::Range;
 
 use crate::shared::identity::{Key, addresses};
@@ -111,10 +112,6 @@ fn assignments<'t>(line: &'t str, next: &'t str) -> Vec<(Key, &'t str, &'t str)>
         }
     }
     found
-}
-
-fn is_in_name(sign: char) -> bool {
-    sign.is_ascii_alphanumeric() || matches!(sign, '.' | '_' | '-')
 }
 
 /// Tools get `KAFKA_PROCESS_ROLES: ignored`, and a list of keys has no values at all.

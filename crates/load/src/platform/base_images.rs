@@ -4,7 +4,6 @@ use super::builds::{Builds, ByFolder, own_images};
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use knowledge::image::dockerfile;
-use model::inferred::Inferred;
 use reading::compose::Build;
 
 pub(crate) fn collect(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {

@@ -17,7 +17,6 @@ use memchr::memmem;
 use model::Platform;
 use reading::compose::{self, Attachment, Network, Project, Service, Volume};
 use reading::container::{ENV_FILE, OtherOption, Words, env_file_option};
-use reading::source::Kind;
 use reading::text::HOLE;
 
 /// The network of containers that name none.

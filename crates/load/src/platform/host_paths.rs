@@ -3,7 +3,6 @@
 
 use crate::shared::owner;
 use crate::shared::prelude::*;
-use reading::source::Kind;
 use reading::text::HOLE;
 
 /// Nearly every setup has these, so such an end says nothing.

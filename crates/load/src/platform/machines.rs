@@ -10,7 +10,6 @@ use knowledge::kafka::jaas;
 use model::Document;
 use model::firewall::{Firewall, former};
 use model::handlers::Outcome;
-use model::inferred::Inferred;
 use model::stage::Selection;
 use reading::compose::Project;
 

@@ -4,7 +4,6 @@ use crate::shared::compose_calls::{ComposeCall, RoutineCalls};
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::{known_starts, plain_values};
-use model::inferred::Inferred;
 use model::launch::StackDeploy;
 use model::stage::Stages;
 use model::{DeploymentRef, Platform};

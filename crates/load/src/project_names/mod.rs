@@ -12,7 +12,6 @@ mod sites;
 use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
 use crate::shared::transfers::Transfer;
-use model::inferred::Inferred;
 use model::launch::Launch;
 use model::project_name::{NameSource, ProjectName, Site};
 use model::stage::Stages;

@@ -3,7 +3,6 @@
 use crate::shared::prelude::*;
 use knowledge::kafka::mention;
 use model::{Evidence, Witness};
-use reading::source::Files;
 
 /// The releases, by the folder that has `libs` and `config`.
 #[derive(Debug)]

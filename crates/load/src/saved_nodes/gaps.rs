@@ -3,7 +3,6 @@
 use super::{Covers, Homes};
 use crate::shared::prelude::*;
 use model::finished::Finished;
-use model::inferred::Inferred;
 use model::{Form, Unread, is_finished};
 use reading::compose::Problem;
 

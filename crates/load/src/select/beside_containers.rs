@@ -1,9 +1,12 @@
-//! Decides what an [`Unused`] property file beside containers is.
+//! Decides what a property file next to containers is, if nothing seems to run it ([`Unused`]). It may still become a node.
+//!
+//! [`decide`] applies this table. The manual has a summary of it.
 //!
 //! | the first row that fits | is | its findings |
 //! |---|---|---|
 //! | it has placeholders, or is named like an example that the containers do not need | a template | none |
 //! | it is an excerpt that the containers do not need | a note | only those with other notes |
+//! | it has the address of a container, and contradicts it | a copy | a warning for each of the six checks in which the two differ |
 //! | it lies among Kafka's other samples | a sample | none |
 //! | it is unmounted among files that containers mount | a spare | none |
 //! | it is the other form of one machine's container, and differs from it | a variant | all |

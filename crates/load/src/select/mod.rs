@@ -2,7 +2,8 @@
 //!
 //! The first case that applies decides. File names only break ties. A file that is *set aside* gives no node.
 //!
-//! 1. The user names the file, or a script or systemd unit uses it (`uses`): it is used.
+//! 1. The user names the file, or a script or systemd unit uses it (`uses`): it is used. The exception is a named file that has
+//!    the address of a container, and contradicts it (case 6).
 //! 2. The file was saved from a log (`logs`), or is one of Kafka's samples and does not fit the edited files next to it (`samples`): it
 //!    is set aside.
 //! 3. The file is named like a copy (`copies`): it is used if the cluster needs it, and is set aside otherwise.
@@ -85,7 +86,7 @@ pub(crate) fn files(reader: &mut Reader<'_>, found: &mut Found) -> Selected {
 }
 
 impl Selected {
-    /// Takes the last step, once the `model` has the nodes of all containers.
+    /// Decides case 6 in the list at the top of this file. `phases.rs` calls it once the `model` has the nodes of all containers.
     pub(crate) fn compare_with_containers(&mut self, reader: &mut Reader<'_>, model: &Model) {
         let mut files = std::mem::take(&mut self.on_hosts);
         if files.is_empty() || model.nodes.is_empty() {

@@ -8,7 +8,6 @@ use crate::shared::prelude::*;
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::kafka::placeholder;
 use model::{Cluster, Clusters};
-use reading::source::Kind;
 
 /// Gives each node the id in its host's file. One unit may be for all nodes of a cluster.
 pub(crate) fn fill_in(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters) {

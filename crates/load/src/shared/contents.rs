@@ -3,7 +3,6 @@
 use super::build_context::BuildContext;
 use super::prelude::*;
 use model::storage::mounts::{is_at_or_below, provider};
-use reading::source::{Files, Kind};
 use reading::text::HOLE;
 
 /// The files that the user adds to an image.

@@ -4,7 +4,6 @@ use super::reader::Reader;
 use crate::shared::prelude::*;
 use knowledge::image::dockerfile::{self, Built};
 use reading::compose::Build;
-use reading::source::{Files, Kind};
 
 /// The image that `build` describes, and the Dockerfile if it is a separate file.
 pub(crate) fn read(reader: &mut Reader<'_>, build: &Build) -> Option<(Built, Option<FileId>)> {

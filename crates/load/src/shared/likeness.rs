@@ -67,6 +67,7 @@ pub(crate) fn have_own_data(a: &Node, b: &Node) -> bool {
     a.lookup("log.dirs").known() != b.lookup("log.dirs").known()
 }
 
+/// Whether both nodes name hosts in their listeners, and have none of them in common.
 pub(crate) fn have_own_hosts(a: &Node, b: &Node) -> bool {
     let ours = HashSet::from_iter(hosts(a));
     !ours.is_empty() && hosts(b).next().is_some() && !hosts(b).any(|host| ours.contains(&host))

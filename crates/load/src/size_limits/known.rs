@@ -10,7 +10,6 @@ use crate::shared::limit_names::{Name, has_limit};
 use crate::shared::prelude::*;
 use knowledge::neighbour::connect;
 use model::finished::Finished;
-use model::inferred::Inferred;
 use model::misplaced_limit::producer_variable;
 use model::{ClusterRef, Clusters, is_finished};
 

@@ -14,7 +14,6 @@ use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use knowledge::neighbour::connect;
 use knowledge::neighbour::variables::bare;
-use model::inferred::Inferred;
 
 /// The names of limits in each file that has any, in the order of the paths.
 pub(super) fn names_by_file(reader: &Reader<'_>, model: &Model) -> Vec<(FileId, Vec<Name>)> {

@@ -17,7 +17,6 @@ use crate::group::assign::beside;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use model::doubts::{self, About, Doubt};
-use model::inferred::Inferred;
 use model::size_limits::{
     DefaultProducer, ForeignKey, LikelyProducer, LikelyTopic, LimitUse, NearbyLimits, Reach, SizeLimits,
     Unsure,

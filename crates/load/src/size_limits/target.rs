@@ -12,7 +12,6 @@ use crate::shared::prelude::*;
 use knowledge::kafka::hosted;
 use model::size_limits::{Reach, Unsure};
 use model::{ClusterRef, Clusters, Platform, Table, cluster_of};
-use reading::source::{Files, Kind};
 
 /// With more clusters near it, a program is only compared with those that it names. That keeps the time linear.
 const MOST_CLUSTERS: usize = 32;

@@ -9,7 +9,6 @@ use crate::shared::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::resolved::sourced::SourcedFiles;
 use collector::Collector;
-use model::inferred::Inferred;
 use model::stage::Stages;
 use model::start_environment::StartEnvironment;
 use model::{DeploymentRef, Platform};

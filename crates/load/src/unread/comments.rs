@@ -2,7 +2,6 @@
 
 use crate::shared::directives::directives;
 use crate::shared::prelude::*;
-use model::inferred::Inferred;
 use reading::comments::{directive, template};
 use reading::compose::Problem;
 use reading::source::role_of;

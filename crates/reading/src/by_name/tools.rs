@@ -17,17 +17,15 @@ pub const BUILD_FILES: [&str; 7] =
     ["pom.xml", "build.gradle", "build.gradle.kts", "package.json", "go.mod", "Cargo.toml", "pyproject.toml"];
 
 /// The files that may name the libraries of a program, in the order in which they are searched.
-pub const DEPENDENCY_FILES: [&str; 10] = [
+pub const DEPENDENCY_FILES: [&str; 8] = [
     "pyproject.toml",
     "requirements.txt",
     "Dockerfile",
-    "Containerfile",
     "go.mod",
     "package.json",
     "pom.xml",
     "build.gradle",
     "build.gradle.kts",
-    "Cargo.toml",
 ];
 
 /// The names under which Kustomize looks for its file, in that order.

@@ -207,14 +207,19 @@ pub trait Files: Sync {
 
     /// Does git ignore the file at `path`, which need not exist? It ignores no file that it tracks. Costs nothing unless it is called.
     fn is_ignored(&self, path: &str) -> bool {
-        let path = path::normalise(path);
-        let look = |folder: &str| {
-            let bytes = self.read(&path::child(folder, ".gitignore")).unwrap_or_default();
-            let is_top = matches!(self.kind(&path::child(folder, ".git")), Kind::Directory | Kind::File);
-            Arc::new(ignore::Folder { patterns: ignore::patterns(&bytes), is_top })
-        };
-        !path.starts_with("..") && ignore::is_ignored(&path, None, look)
+        has_ignore_pattern(self, path)
     }
+}
+
+/// Whether a `.gitignore` among these `files` matches `path`. Unlike [`Files::is_ignored`], it makes no exception for a named folder.
+pub fn has_ignore_pattern<F: Files + ?Sized>(files: &F, path: &str) -> bool {
+    let path = path::normalise(path);
+    let look = |folder: &str| {
+        let bytes = files.read(&path::child(folder, ".gitignore")).unwrap_or_default();
+        let is_top = matches!(files.kind(&path::child(folder, ".git")), Kind::Directory | Kind::File);
+        Arc::new(ignore::Folder { patterns: ignore::patterns(&bytes), is_top })
+    };
+    !path.starts_with("..") && ignore::is_ignored(&path, None, look)
 }
 
 /// One file that was read.

@@ -158,7 +158,7 @@ fn rests_on(
         About::Note => files_of(finding).len() < 2,
         About::InUse => !finding.is_among_containers,
         About::OneCluster => finding.nodes.len() > 1 && !stops_in_any_cluster(finding, cx.model),
-        About::Joined => !finding.holds_without_join,
+        About::JoinedByVoter => !finding.holds_without_join,
         About::Together => {
             !finding.nodes.is_empty()
                 || shows_cluster(finding, places.get_or_init(|| places_of(cx.model, clusters)))

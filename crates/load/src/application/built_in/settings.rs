@@ -9,7 +9,6 @@ use crate::shared::program::{self, Entry};
 use crate::shared::{binding, dockerfiles, framework};
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::variables::{names_servers, without_index};
-use reading::source::Kind;
 
 /// Variables that bring other settings into these programs, by the start of their names.
 const OVERRIDING: [&str; 12] = [

@@ -21,7 +21,6 @@ use default_servers::{default_servers, doubt_about_default, doubt_despite_defaul
 use formats::{Formats, Target};
 use knowledge::kafka::hosted;
 use model::doubts;
-use model::inferred::Inferred;
 use model::stage::Stages;
 use model::{
     BootstrapRef, Cluster, ClusterRef, Clusters, DeploymentRef, Resolved, Runner, Table, Through, Topic,

@@ -4,7 +4,6 @@
 
 use super::grouping;
 use crate::shared::prelude::*;
-use model::inferred::Inferred;
 use model::stage::{Stage, Stages};
 use model::{ClusterRef, Clusters};
 use reading::compose::stage_in;

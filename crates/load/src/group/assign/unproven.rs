@@ -9,7 +9,6 @@
 use crate::group::grouping;
 use crate::shared::prelude::*;
 use model::Cluster;
-use reading::source::{Files, Kind};
 
 pub(crate) struct Unproven<'m> {
     model: &'m Model,

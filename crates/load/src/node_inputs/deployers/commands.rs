@@ -15,11 +15,9 @@ use crate::shared::routines::{Purpose, Routine};
 use crate::shared::signs::names_server;
 use knowledge::script::Input;
 use model::applied::{DEPLOYING_COMMANDS, DEPLOYING_VARIABLES};
-use model::inferred::Inferred;
 use model::inputs::{self, Content, Parts, Takes};
 use reading::comments;
 use reading::compose::CommandLine;
-use reading::source::Kind;
 use reading::text::{HOLE, Holes as _};
 
 /// The programs that deploy what they are given, with the words that make them do so.

@@ -10,7 +10,6 @@ use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
 use model::Platform;
 use reading::compose::{CommandLine, is_default_file};
-use reading::source::Kind;
 use reading::words::is_listed;
 
 pub(super) const FILE_LIST: &str = "COMPOSE_FILE";

@@ -66,7 +66,6 @@ use inventory::Inventory;
 use model::slip::{Slip, Slips};
 use model::{Host, Variant, VariantKind};
 use reading::budget::Budget;
-use reading::source::Kind;
 use repository::{Goal, Repository};
 use run::{Context, Run};
 

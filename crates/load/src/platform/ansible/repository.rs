@@ -12,7 +12,6 @@ use crate::shared::signs;
 use model::slip::Slip;
 use reading::budget::Limit;
 use reading::jinja::Value;
-use reading::source::Kind;
 use reading::text::HOLE;
 
 /// The endings of files with variables or tasks, in the order in which Ansible tries them.

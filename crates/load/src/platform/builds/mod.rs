@@ -10,7 +10,6 @@ use crate::shared::reader::has_any;
 use knowledge::image::reference::{Reference, has_repository};
 use knowledge::image::{self};
 use knowledge::kafka::mention;
-use model::inferred::Inferred;
 use reading::compose::Build;
 use reading::source::Content;
 use reading::text::HOLE;

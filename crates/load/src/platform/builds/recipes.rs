@@ -9,7 +9,7 @@ use crate::shared::routines::{self, Routine, Step};
 use crate::shared::value::Value;
 use knowledge::image::dockerfile;
 use reading::compose::Build;
-use reading::source::{Kind, is_makefile};
+use reading::source::is_makefile;
 use reading::text::HOLE;
 
 /// The options of `docker build` that take no value.

@@ -8,7 +8,6 @@ use crate::shared::prelude::*;
 use model::DeploymentRef;
 use model::stage::{Recorded, Stages};
 use reading::compose::{Basis, Start};
-use reading::source::Kind;
 
 /// An earlier start, with its project.
 type Old = (DeploymentRef, Recorded);

@@ -17,7 +17,6 @@ use std::sync::Arc;
 use super::docker;
 use crate::shared::prelude::*;
 use env_examples::EnvExamples;
-use model::inferred::Inferred;
 use model::stage::Stage;
 use model::{DeploymentRef, Host, Platform};
 use reading::compose::{self, Basis, Command, Known, Problem, Project, Start, Starts};

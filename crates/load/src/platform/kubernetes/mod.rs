@@ -51,7 +51,6 @@ use groups::Everywhere;
 use kustomize::Overlays;
 use model::applied::Applied;
 use model::doubts::{Cause, Target};
-use model::inferred::Inferred;
 use model::{Aspect, Operator, Platform};
 use objects::Objects;
 use operators::release::{Installed, STRIMZI};

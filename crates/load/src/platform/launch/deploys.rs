@@ -4,7 +4,6 @@ use super::calls::{Call, Projects, Verb};
 use crate::shared::compose_calls::{Action, Callee, ComposeCall};
 use crate::shared::prelude::*;
 use crate::shared::routines::{Purpose, Routine};
-use model::inferred::Inferred;
 use model::launch::{Deploy, Removal};
 use reading::budget::{Budget, beyond};
 use reading::source::is_makefile;

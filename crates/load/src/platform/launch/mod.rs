@@ -16,7 +16,6 @@ use crate::shared::routines::Routine;
 use calls::{Call, Projects, Verb};
 use deploys::{NOT_FOLLOWED, leave_running};
 use model::file_note::FileNote;
-use model::inferred::Inferred;
 use model::launch::{Disks, Launch, Start, StartOptions};
 use model::stage::Stages;
 use model::{DeploymentRef, Platform};

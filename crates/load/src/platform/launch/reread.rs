@@ -9,7 +9,6 @@ use model::Platform;
 use model::launch::{Disks, StartOptions};
 use model::storage::disks::behind_mount;
 use reading::compose::Start;
-use reading::source::Kind;
 use reading::text::Holes as _;
 
 /// The env files of a command that are not in the repository.

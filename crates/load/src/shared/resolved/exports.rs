@@ -63,6 +63,8 @@ pub(crate) enum LoadKind {
     Source,
     /// make, or the caller of `$(cat FILE)`.
     Lines,
+    /// make, in a makefile that certainly exports the values as they are written.
+    Verbatim,
 }
 
 /// The exported variables of one shell.

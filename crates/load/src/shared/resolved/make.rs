@@ -4,11 +4,12 @@
 
 use std::rc::Rc;
 
-use super::exports::{Export, Exports, Load, is_name};
+use super::exports::{Export, Exports, Load, LoadKind, is_name};
 use knowledge::script::makefile::{self, Assignment, Line};
 use reading::hash::{HashMap, HashSet};
 use reading::source::Span;
 use reading::text::{HOLE, Slice, Text};
+use reading::words::contains_any;
 
 /// What a makefile exports.
 pub(crate) struct MakeExports {
@@ -21,7 +22,10 @@ impl MakeExports {
     pub(crate) fn read(code: &Text) -> MakeExports {
         let lines = makefile::lines(code.slice());
         let exports_all = lines.iter().any(|line| exports_everything(line.text.as_str()));
-        let of_all = exported_to_all(&lines, exports_all);
+        let mut of_all = exported_to_all(&lines, exports_all);
+        if !may_change_included_values(code.as_str(), &lines) {
+            of_all.loads.iter_mut().for_each(|load| load.kind = LoadKind::Verbatim);
+        }
 
         let mut of_targets: HashMap<String, Vec<Export>> = HashMap::default();
         for line in &lines {
@@ -52,6 +56,14 @@ impl MakeExports {
         }
         exports
     }
+}
+
+/// Whether the makefile has a construct that is not followed, and that may rewrite or withhold the values of an included file.
+fn may_change_included_values(code: &str, lines: &[Line<'_>]) -> bool {
+    let is_guarded =
+        |line: &Line<'_>| line.is_conditional && contains_any(line.text.as_str(), &["export", "include"]);
+    contains_any(code, &["$(eval", "define ", "export $(", "override ", "unexport"])
+        || lines.iter().any(is_guarded) && !code.contains("$(wildcard")
 }
 
 fn exported_to_all(lines: &[Line<'_>], exports_all: bool) -> Exports {

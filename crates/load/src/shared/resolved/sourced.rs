@@ -72,7 +72,8 @@ impl Load {
             return Reading::WithoutQuotes;
         }
         match self.written_path(sources) {
-            _ if self.path.is_some() => Reading::ByMake,
+            _ if self.kind == LoadKind::Verbatim => Reading::ByMake,
+            _ if self.path.is_some() => Reading::AsWritten,
             Some(file) if prints_whole_file(&sources.text(self.place), &file) => Reading::AsWritten,
             _ => Reading::Filtered,
         }
@@ -85,7 +86,7 @@ enum Reading {
     WithoutQuotes,
     /// make keeps the quotes, and passes them on.
     ByMake,
-    /// What happens to the quotes depends on the command around `$(cat FILE)`.
+    /// What happens to the quotes depends on the rest of the makefile, or on the command around `$(cat FILE)`.
     AsWritten,
     /// They go through a program that may change them.
     Filtered,

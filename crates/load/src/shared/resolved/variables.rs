@@ -4,9 +4,10 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::exports::{Export, Exports, Load};
+use super::exports::{Export, Exports, Load, LoadKind};
 use super::sourced::{SourcedFile, SourcedFiles, SourcedVariable};
 use crate::shared::references::is_in_name;
+use knowledge::kafka::catalog::{self, Scope};
 use reading::by_name;
 use reading::compose::Assignment;
 use reading::hash::HashSet;
@@ -68,6 +69,8 @@ pub(crate) struct Loader<'l> {
     files: SourcedFiles<'l>,
     /// The words in all YAML files but pipelines. Empty until a long list needs them.
     words: OnceCell<HashSet<String>>,
+    /// The variables that are the whole value of a node's setting. Empty until a quoted value needs them.
+    settings: OnceCell<HashSet<String>>,
     /// The address of each list that a command has got. The commands keep them, so none is used twice.
     lists: RefCell<HashSet<*const Exports>>,
 }
@@ -75,7 +78,13 @@ pub(crate) struct Loader<'l> {
 impl<'l> Loader<'l> {
     pub(crate) fn new(files: &'l dyn Files, sources: &'l Sources) -> Loader<'l> {
         let files = SourcedFiles::new(files, sources);
-        Loader { sources, files, words: OnceCell::new(), lists: RefCell::default() }
+        Loader {
+            sources,
+            files,
+            words: OnceCell::new(),
+            settings: OnceCell::new(),
+            lists: RefCell::default(),
+        }
     }
 
     /// Whether no command has got this very list before.
@@ -138,10 +147,23 @@ impl<'l> Loader<'l> {
         for own in file.variables.iter().filter(|own| !is_long || self.may_be_used(&own.name)) {
             let is_known = variables.by_name.contains_key(&own.name) || passed_on.contains(&own.name);
             if load.exports_all || own.is_exported || is_known {
-                let value = loaded_value(&file, own, load.is_certain || is_own);
+                let value = loaded_value(
+                    &file,
+                    own,
+                    (load.is_certain || is_own) && !self.has_stray_quotes(load, own),
+                );
                 variables.by_name.insert(own.name.clone(), value);
             }
         }
+    }
+
+    /// Whether make keeps quotes in a value that is not a whole setting of a node. No rule reports them there, as in the tag of an
+    /// image, and they would only hide the findings about the value itself.
+    fn has_stray_quotes(&self, load: &Load, variable: &SourcedVariable) -> bool {
+        let has_quotes = variable.literal.as_ref().is_some_and(|own| own.value.contains(['"', '\'']));
+        has_quotes
+            && load.kind == LoadKind::Verbatim
+            && !self.settings.get_or_init(|| whole_settings(self.sources)).contains(&variable.name)
     }
 
     fn miss_file(&self, load: &Load, passed_on: &BTreeSet<String>, variables: &mut Variables) {
@@ -182,6 +204,29 @@ fn loaded_value(file: &SourcedFile, variable: &SourcedVariable, is_certain: bool
         }),
         _ => Value::MayBeLoaded(file.path.clone()),
     }
+}
+
+/// The names in lines such as `KAFKA_LISTENERS: ${NAME}`, if Kafka's server has that key.
+fn whole_settings(sources: &Sources) -> HashSet<String> {
+    let mut names = HashSet::default();
+    for file in sources.ids().filter(|file| by_name::is_read_as_yaml(sources.name(*file))) {
+        for line in String::from_utf8_lossy(sources.file(file).bytes()).lines() {
+            let Some((key, value)) =
+                line.split_once("KAFKA_").and_then(|(_, rest)| rest.split_once([':', '=']))
+            else {
+                continue;
+            };
+            let key = key.trim_start_matches("CFG_").to_ascii_lowercase().replace('_', ".");
+            let name = value
+                .trim_matches([' ', '"', '\''])
+                .strip_prefix('$')
+                .map(|rest| rest.trim_matches(['{', '}']));
+            if let Some(name) = name.filter(|_| !catalog::defs(Scope::Server, &key).is_empty()) {
+                names.extend(name.split([':', '-', '?']).next().map(str::to_owned));
+            }
+        }
+    }
+    names
 }
 
 fn words_in_yaml(sources: &Sources) -> HashSet<String> {

@@ -86,7 +86,6 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 }
                 _ => None,
             };
-            let mut finding = finding;
             finding.own_harm = why.map(Damage::Unusable);
             out.push(finding);
         }

@@ -14,7 +14,6 @@ use super::plain_yaml;
 use super::trace_overlay::{Kustomization, embedded};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use reading::source::Kind;
 use reading::source::render::{Call, Job};
 
 /// An overlay may include this many kustomizations, also the same one several times.

@@ -7,7 +7,6 @@ use super::copy::{self, Size};
 use super::{random, values};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use reading::source::Kind;
 
 /// The folder of the chart in the copy.
 pub(super) const FOLDER: &str = "chart";

@@ -1,0 +1,6 @@
+include .env
+export
+override QUORUM := $(subst ",,$(QUORUM))
+
+start:
+	docker compose up --detach

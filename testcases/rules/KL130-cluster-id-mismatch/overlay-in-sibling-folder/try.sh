@@ -1,0 +1,2 @@
+#!/bin/sh
+docker compose -f common/compose.yml up -d
