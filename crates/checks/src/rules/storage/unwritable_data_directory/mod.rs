@@ -44,6 +44,7 @@ struct Fault<'m> {
     contents: &'static Contents,
     dir: Dir<'m>,
     mount: Option<&'m Mount>,
+    deployment: &'m Deployment,
 }
 
 fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
@@ -85,6 +86,7 @@ fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
             contents,
             dir,
             mount,
+            deployment,
         })
     })
 }
@@ -193,13 +195,13 @@ fn finding(same: &[Fault<'_>]) -> Option<Finding> {
                 }
                 false => format!("{names} cannot write to the new volume at {target}, which belongs to root"),
             },
-            "the image has no such folder",
-            format!("This image runs Kafka as user {user}, so it stops with `AccessDeniedException`."),
+            "this directory does not exist in the image",
+            format!("This image runs Kafka as user {user}, so Kafka exits with `AccessDeniedException`."),
         ),
         Kind::NewFolder => (
-            format!("on Linux, {names} cannot write to {folder}, because Docker creates it as root"),
-            "does not exist yet",
-            format!("This image runs Kafka as user {user}."),
+            format!("on Linux, {names} cannot write to {folder} if Docker has to create it"),
+            "does not exist in this checkout",
+            format!("Docker creates a missing folder as root, but this image runs Kafka as user {user}."),
         ),
         Kind::Folder => (
             format!("{names} can only write to {folder} if it belongs to user {user}"),
@@ -208,20 +210,16 @@ fn finding(same: &[Fault<'_>]) -> Option<Finding> {
         ),
         Kind::Tmpfs => (
             format!("{names} cannot write to the tmpfs at {target}, which belongs to root"),
-            "the image's folder has another owner",
-            format!("This image runs Kafka as user {user}, so it stops with `AccessDeniedException`."),
+            "the tmpfs does not keep the directory's owner",
+            format!("This image runs Kafka as user {user}, so Kafka exits with `AccessDeniedException`."),
         ),
         Kind::Container => (
-            format!("{names} cannot create the data directory {dir}, because only root may"),
+            format!("{names} cannot create the data directory {dir}, because only root can write there"),
             "not writable in this image",
-            format!("This image runs Kafka as user {user}, so it stops with `AccessDeniedException`."),
+            format!("This image runs Kafka as user {user}, so Kafka exits with `AccessDeniedException`."),
         ),
     };
-    let span = first.mount.map(|m| m.target.span()).or(first.dir.set).unwrap_or(first.node.anchor);
-    let span = match first.mount.map(|m| &m.source) {
-        Some(MountSource::Bind(written, _)) => written.span(),
-        _ => span,
-    };
+    let span = first.mount.map(place).or(first.dir.set).unwrap_or(first.node.anchor);
     let mut finding = Finding::new(Code::KL306, span, message).label(label).help(why).advise(advice(
         first,
         target,
@@ -231,17 +229,36 @@ fn finding(same: &[Fault<'_>]) -> Option<Finding> {
         finding = finding.severity(Severity::Info);
     }
     if let Some(set) = first.dir.set.filter(|set| *set != span) {
-        finding = finding.related(set, "the data goes here");
+        finding = finding.related(set, "the data is written here");
     }
     for fault in same {
         finding.add_node(fault.node.at);
     }
     for fault in same.iter().skip(1) {
         if let Some(mount) = fault.mount {
-            finding = finding.related(mount.target.span(), format!("the same for {}", fault.node));
+            finding = finding.related(place(mount), format!("{} has the same problem", fault.node));
         }
     }
     Some(finding)
+}
+
+/// The part of a mount that has the wrong owner: its host folder, or else its path in the container.
+fn place(mount: &Mount) -> Span {
+    match &mount.source {
+        MountSource::Bind(written, _) => written.span(),
+        _ => mount.target.span(),
+    }
+}
+
+/// How to silence the warning about a folder that the hosts have, but a checkout never will.
+fn if_only_on_host(deployment: &Deployment) -> String {
+    // A comment between the continued lines of a `docker run` would end the command.
+    let how = if deployment.platform.starts_one_by_one() {
+        "pass `--ignore KL306`"
+    } else {
+        "add the comment `# kraftlint: ignore[KL306] exists on the host` above the marked line"
+    };
+    format!("If the folder only exists on the host, {how} to silence this warning in CI.")
 }
 
 fn advice(fault: &Fault<'_>, target: &str, source: &str) -> Advice {
@@ -249,13 +266,18 @@ fn advice(fault: &Fault<'_>, target: &str, source: &str) -> Advice {
     let has_data_folder = fault.contents.data.is_some() && image_facts(fault.node).data.is_some();
 
     Advice::from(match fault.kind {
-        Kind::Tmpfs => format!("Write {target}:uid={user},gid={user}."),
+        Kind::Tmpfs => format!("Set the owner in the tmpfs entry: {target}:uid={user},gid={user}."),
         Kind::NewFolder | Kind::Folder => {
             let takes_volume = fault.contents.gives_volume(target) == Some(true);
             let or = if takes_volume { ", or use a named volume" } else { "" };
-            explained(format!(
-                "Before the first start, run `mkdir -p {source} && sudo chown {user} {source}`{or}."
-            ))
+            let prepare = explained(format!(
+                "Before starting Kafka, run `mkdir -p {source} && sudo chown {user} {source}` on the host{or}."
+            ));
+            if fault.kind == Kind::NewFolder {
+                format!("{prepare} {}", if_only_on_host(fault.deployment))
+            } else {
+                prepare
+            }
         }
         _ if has_data_folder && fault.dir.setting.is_some() => {
             return Advice::keep_disk(fault.node, std::slice::from_ref(&fault.dir), fault.mount);
@@ -265,7 +287,8 @@ fn advice(fault: &Fault<'_>, target: &str, source: &str) -> Advice {
              runs `chown {user} {target}`."
         ),
         Kind::Container => {
-            "Use a directory that this user can write to; if the old one has data, change its owner instead."
+            "Use a directory that this user can write to. If the current directory has data, change its \
+             owner instead."
                 .to_owned()
         }
     })

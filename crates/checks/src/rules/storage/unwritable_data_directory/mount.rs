@@ -24,15 +24,18 @@ pub(crate) fn read_only(cx: &OneNode<'_>, out: &mut Sink) {
         let message =
             format!("{} cannot write its data, because {} is read-only", cx.node.title(), mount.target);
         let finding = Finding::at(Code::KL306, mount.target.slice(), message)
-            .label("the log directory")
-            .help("Kafka does not start. Make the mount writable: remove `:ro`, `read_only` or `readOnly`.")
+            .label("the data directory")
+            .help(
+                "Make the mount writable: remove `:ro`, `read_only` or `readOnly`. Otherwise, Kafka \
+                 cannot start.",
+            )
             .key("log.dirs");
         out.push(finding);
     }
 }
 
 /// A script that writes to a host folder that Docker has to create.
-fn folder_of_root(cx: &Context<'_>, process: &Process) -> Option<Finding> {
+fn folder_of_root(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> {
     if !process.has_command() || process.mounts.is_empty() {
         return None;
     }
@@ -52,14 +55,17 @@ fn folder_of_root(cx: &Context<'_>, process: &Process) -> Option<Finding> {
 
         let user = contents.user;
         let message = format!(
-            "on Linux, {process} cannot write {file}, because Docker creates the host folder {source} as root"
+            "on Linux, {process} cannot write {file} if Docker has to create the host folder {source}"
         );
         let finding = Finding::at(Code::KL306, source.slice(), message)
-            .label("does not exist yet")
+            .label("does not exist in this checkout")
             .related_text(file, "written here")
             .help(format!(
-                "This image runs commands as user {user}. Before the first start, run `mkdir -p {0} && sudo chown {user} {0}`.",
-                path_argument(source.as_str())
+                "Docker creates a missing folder as root, but this image runs commands as user {user}. \
+                 Before starting the container, run `mkdir -p {0} && sudo chown {user} {0}` on the host. \
+                 {1}",
+                path_argument(source.as_str()),
+                super::if_only_on_host(cx.deployment)
             ))
             .key("volumes");
         Some(finding)
