@@ -171,7 +171,7 @@ const TOPIC: &[Field] =
 const USER: &[Field] = &[("spec.authentication.type", OneOf(&["tls", "tls-external", "scram-sha-512"]))];
 
 const USER_V1: &[Field] =
-    &[("spec.authorization.acls.*.operation", Removed("Write operations, with a list."))];
+    &[("spec.authorization.acls.*.operation", Removed("Use `operations`, which takes a list."))];
 
 const CLIENT_LOGIN: Demand = OneOf(&["tls", "scram-sha-256", "scram-sha-512", "plain", "custom"]);
 
@@ -194,7 +194,7 @@ const CONNECT_V1: &[Field] = &[
     EXTERNAL,
 ];
 
-const CONNECTOR_V1: &[Field] = &[("spec.pause", Removed("Write state: paused or state: running."))];
+const CONNECTOR_V1: &[Field] = &[("spec.pause", Removed("Use state: paused or state: running."))];
 
 const BY_SOURCE: Demand = Removed("Describe the clusters in spec.target, and in the source of each mirror.");
 

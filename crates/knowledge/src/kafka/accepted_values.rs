@@ -319,7 +319,7 @@ fn one_of(allowed: &str, value: &str, same: fn(&str, &str) -> bool) -> Verdict {
 fn accepts_version(def: &Def, value: &str) -> Verdict {
     match version_rank(def, value) {
         Some(_) => Verdict::Yes,
-        None => no("is not a version that this release knows"),
+        None => no("is not a version that this release supports"),
     }
 }
 

@@ -74,7 +74,7 @@ impl NewerRelease {
         let series =
             if self.is_new_series() { String::new() } else { format!(" of {}.{}", self.major, self.minor) };
         format!(
-            "Kafka {self} is newer than the releases{series} that kraftlint knows, so it is judged as {}",
+            "Kafka {self} is newer than the releases{series} that kraftlint knows, so it is checked as {}",
             self.judged_as.name()
         )
     }

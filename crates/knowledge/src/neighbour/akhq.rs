@@ -6,7 +6,7 @@ const fn connection(servers: &'static str) -> Connection {
     Connection::kafka(servers, &["properties."])
 }
 
-const NOT_INDENTED: &str = "Kafka's client only gets the settings that are indented below `properties`.";
+const NOT_INDENTED: &str = "The Kafka client only gets the settings that are indented below `properties`.";
 
 /// The facts.
 pub(crate) const PROGRAM: Program = Program {

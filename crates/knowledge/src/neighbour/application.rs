@@ -78,7 +78,7 @@ pub const LIBRDKAFKA: Program = Program {
 };
 
 /// Files with `[section]` lines: Python's `configparser` and similar.
-pub static INI: Program = Program { name: "a program with INI files", ..UNKNOWN };
+pub static INI: Program = Program { name: "a client configured with INI files", ..UNKNOWN };
 
 /// Only the addresses of its brokers are known.
 pub static OTHER: Program = Program { name: "an application", ..UNKNOWN };

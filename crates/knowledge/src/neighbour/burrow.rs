@@ -59,7 +59,7 @@ pub const PROGRAM: Program = Program {
             unless_secured: Some("zookeeper.servers"),
             releases: Releases::since(&[1, 9, 2]),
             is_content_with_any: false,
-            effect: "Burrow needs ZooKeeper for the lock of its notifiers, and does not start without it.",
+            effect: "Burrow uses a ZooKeeper lock for its notifiers, and does not start without it.",
             instead: "Remove the notifiers, or run a ZooKeeper for Burrow alone and name it under [zookeeper].",
         },
     ],

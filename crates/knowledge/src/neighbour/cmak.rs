@@ -13,7 +13,7 @@ pub(crate) const PROGRAM: Program = Program {
         releases: Releases::ALL,
         is_content_with_any: false,
         effect: "It finds brokers and topics in ZooKeeper only, and a KRaft cluster has none.",
-        instead: "Use a program that connects to the brokers, such as kafka-ui or AKHQ.",
+        instead: "Use a tool that connects to the brokers, such as kafka-ui or AKHQ.",
     }],
     ..UNKNOWN
 };

@@ -56,7 +56,8 @@ pub const PROGRAM: Program = Program {
         id: ("group.id", Some("schema-registry")),
         topics: &[("topic.name", Some("_schemas"))],
         host: "advertised.hostname",
-        unreachable: "New schemas can only be registered at the leader, because the others cannot forward requests to it.",
+        unreachable: "New schemas can only be registered on the leader, because the others cannot forward requests \
+             to it.",
         plugins: &[],
         differs: &[],
     }),

@@ -31,7 +31,7 @@ pub(crate) const PROGRAM: Program = Program {
     web_port: Some(8088),
     connections: &[
         Connection::kafka("bootstrap.servers", &["", "ksql.streams."]),
-        Connection::kafka("bootstrap.servers", &[""]).of("the check at its start"),
+        Connection::kafka("bootstrap.servers", &[""]).of("its startup check"),
     ],
     demands: &[
         demand(&["KSQL_BOOTSTRAP_SERVERS", "KSQL_KSQL_STREAMS_BOOTSTRAP_SERVERS"]),

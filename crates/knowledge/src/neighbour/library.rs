@@ -216,7 +216,7 @@ static MISPLACED: [Misplaced; 8] = [
         unless: &["KafkaProducer(", "KafkaConsumer(", "KafkaAdminClient(", "ShareConsumer"],
         ..unknown_to_librdkafka(
             "max.poll.records",
-            "Give the number of messages to the call that reads them.",
+            "Pass the number of messages to the call that reads them.",
         )
     },
     Misplaced {
@@ -224,7 +224,7 @@ static MISPLACED: [Misplaced; 8] = [
         signs: &["<kafka>"],
         unless: &[],
         key: "sasl_jaas_config",
-        instead: "Leave it out: sasl_username and sasl_password are enough.",
+        instead: "Remove it: sasl_username and sasl_password are enough.",
         says: NO_JAAS,
     },
     Misplaced {
@@ -232,7 +232,7 @@ static MISPLACED: [Misplaced; 8] = [
         signs: &["format(\"kafka\")", "format('kafka')"],
         unless: &["kafka.bootstrap.servers", "confluent_kafka"],
         key: "bootstrap.servers",
-        instead: "Write kafka.bootstrap.servers: options for Kafka's client need this prefix.",
+        instead: "Write kafka.bootstrap.servers: Kafka client options need this prefix.",
         says: "Option 'kafka.bootstrap.servers' must be specified",
     },
     Misplaced {
@@ -240,7 +240,7 @@ static MISPLACED: [Misplaced; 8] = [
         signs: &["'connector' = 'kafka'", "'connector'='kafka'"],
         unless: &["properties.bootstrap.servers", "confluent_kafka"],
         key: "bootstrap.servers",
-        instead: "Write properties.bootstrap.servers: options for Kafka's client need this prefix.",
+        instead: "Write properties.bootstrap.servers: Kafka client options need this prefix.",
         says: "Unsupported options found for 'kafka'",
     },
 ];

@@ -45,7 +45,11 @@ pub(crate) const PROGRAM: Program = Program {
         not_yet("KAFKACONNECT_", "CONNECT_"),
     ],
     changes: &[Change::CommaMakesList],
-    unread: &[("kafka.bootstrapservers", "kafka.brokers", "An unknown key in its file stops the console.")],
+    unread: &[(
+        "kafka.bootstrapservers",
+        "kafka.brokers",
+        "The console fails to start if its file has an unknown key.",
+    )],
     ..UNKNOWN
 };
 

@@ -31,7 +31,7 @@ pub(crate) const PROGRAM: Program = Program {
         unless_secured: None,
         releases: Releases::before(&[8]),
         is_content_with_any: true,
-        effect: "The container waits 40 seconds for ZooKeeper, then it ends.",
+        effect: "The container waits 40 seconds for ZooKeeper, then exits.",
         instead: "Remove it, and set KAFKA_REST_BOOTSTRAP_SERVERS to the brokers' address.",
     }],
     ..UNKNOWN

@@ -12,7 +12,7 @@ const LOOKS_FOR_ZOOKEEPER: ZooKeeper = ZooKeeper {
     unless_secured: None,
     releases: Releases::before(&[8]),
     is_content_with_any: true,
-    effect: "The container waits 40 seconds for ZooKeeper, then it ends.",
+    effect: "The container waits 40 seconds for ZooKeeper, then exits.",
     instead: "Remove it, and set SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS to the brokers' address.",
 };
 
@@ -57,7 +57,7 @@ pub(crate) const PROGRAM: Program = Program {
             unless_secured: Some("kafkastore.security.protocol"),
             releases: Releases::since(&[8]),
             is_content_with_any: false,
-            effect: "The container ends at once: `Bootstrap servers should be provided`.",
+            effect: "The container exits immediately with `Bootstrap servers should be provided`.",
             ..LOOKS_FOR_ZOOKEEPER
         },
     ],
@@ -66,8 +66,8 @@ pub(crate) const PROGRAM: Program = Program {
         id: ("schema.registry.group.id", Some("schema-registry")),
         topics: &[("kafkastore.topic", Some("_schemas"))],
         host: "host.name",
-        unreachable: "New schemas can only be registered at the leader: the others fail with `Error while forwarding register \
-                      schema request to the leader`.",
+        unreachable: "New schemas can only be registered on the leader: the others fail with `Error while \
+             forwarding register schema request to the leader`.",
         plugins: &[],
         differs: &[],
     }),

@@ -19,8 +19,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let message = format!("Kafka's scripts need bash, which {} does not have", built.base);
     let finding = Finding::at(Code::KL640, built.base.slice(), message)
         .label("Alpine only has sh")
-        .related_text(start, "a script for bash");
-    out.push(finding.help("The script seems to be missing, although it is there. Add `RUN apk add --no-cache bash` below this line."));
+        .related_text(start, "a bash script");
+    out.push(finding.help(
+        "Add `RUN apk add --no-cache bash` below this line. Without bash, the script is reported as not \
+         found, although it exists.",
+    ));
 }
 
 /// A list of packages in a file or a variable, or a script, may bring bash.

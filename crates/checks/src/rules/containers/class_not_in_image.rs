@@ -68,18 +68,18 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         let is_confluent = name.starts_with("io.confluent.");
         let help = match facts.family {
             Family::Confluent if is_confluent => {
-                "Only confluentinc/cp-server has this class. Use that image, or leave out the setting."
+                "Only confluentinc/cp-server has this class. Use that image, or remove the setting."
                     .to_owned()
             }
             _ => format!(
-                "Mount the jar with this class into the container and add it to CLASSPATH, or leave out {}.",
+                "Mount the jar with this class into the container and add it to CLASSPATH, or remove {}.",
                 setting.key()
             ),
         };
         let message = format!("{node} does not start, because {} has no class {name}", facts.title);
         let finding = Finding::at(Code::KL619, class, message)
             .label("not in this image")
-            .help(format!("Kafka stops with \"Class {name} cannot be found\". {help}"))
+            .help(format!("Kafka exits with \"Class {name} cannot be found\". {help}"))
             .key(setting.key());
         out.push(finding);
     }

@@ -47,7 +47,7 @@ fn judge(cx: &OneCluster<'_>) -> Option<Finding> {
         .key("depends_on");
     for (at, other) in &waiting {
         if at != first {
-            finding = finding.related_text(&other.asked.service, "this waits too");
+            finding = finding.related_text(&other.asked.service, "also waits");
         }
         if let Some(node) = cx.model.node_of(*at) {
             finding = finding.node(node);

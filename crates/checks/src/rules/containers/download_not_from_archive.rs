@@ -20,20 +20,20 @@ fn judge(Download { address, releases }: &Download) -> Option<Finding> {
     let host = address.as_str().split('/').next()?;
     let (message, effect, severity) = match is_gone {
         true => (
-            format!("{host} no longer has this release of Kafka"),
-            "The download fails with 404 Not Found.",
+            format!("this Kafka release can no longer be downloaded from {host}"),
+            "The current URL returns 404 Not Found.",
             Severity::Warning,
         ),
         false => (
-            format!("{host} only has this release of Kafka until newer ones come out"),
-            "The download will then fail.",
+            format!("{host} will remove this Kafka release once newer ones come out"),
+            "The current URL will stop working.",
             Severity::Info,
         ),
     };
     let finding = Finding::new(Code::KL642, address.span(), message)
-        .label("only has the newest releases")
+        .label("only hosts the latest releases")
         .severity(severity)
-        .help(format!("{effect} Replace {address} with {ARCHIVE}, which keeps all releases."))
+        .help(format!("Replace {address} with {ARCHIVE}, which keeps all releases. {effect}"))
         .replacing(address.slice(), ARCHIVE);
-    Some(finding.related(*release, "the release"))
+    Some(finding.related(*release, "the requested release"))
 }

@@ -22,19 +22,21 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some((format, severity)) = found else { return };
     let help = match format.cluster_id {
         Some(ClusterId::Random(_)) => {
-            "kafka-storage stops with \"already formatted\", and Kafka does not start. Run kafka-storage random-uuid once, write its \
-             result into this command as a fixed id, and add --ignore-formatted. \
-             If the node has data, use the cluster.id in its meta.properties instead."
+            "kafka-storage fails with \"already formatted\", and Kafka does not start. Run kafka-storage \
+             random-uuid once, write its result into this command as a fixed id, and add \
+             --ignore-formatted. If the node has data, use the cluster.id in its meta.properties instead."
         }
         _ if node.process.is_none() => {
-            "kafka-storage stops with \"already formatted\", and Kafka does not start. Add --ignore-formatted."
+            "kafka-storage fails with \"already formatted\", and Kafka does not start. Add \
+             --ignore-formatted."
         }
         _ => {
-            "The files outlast a restart, so kafka-storage stops with \"already formatted\" and Kafka does \
-             not start. Add --ignore-formatted."
+            "The files survive a restart, so kafka-storage fails with \"already formatted\" and Kafka \
+             does not start. Add --ignore-formatted."
         }
     };
-    let message = format!("{} formats its storage at each start, which fails on every restart", node.title());
+    let message =
+        format!("{} formats its storage every time it starts, which fails after a restart", node.title());
     let finding = Finding::new(Code::KL624, format.span, message)
         .label("without --ignore-formatted")
         .help(help)

@@ -20,14 +20,14 @@ fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
         return None;
     }
     let message = format!(
-        "the Java heap of {} is too small: of its {}, the log cleaner needs {} at the start",
+        "the Java heap of {} is too small: it is {}, and the log cleaner alone needs {} on startup",
         node.title(),
         shown(heap),
         shown(buffer)
     );
     let enough = (buffer * 3).div_ceil(100 * MEBIBYTE) * 100;
     Some(Finding::at(Code::KL625, set.slice(), message).label("too small").help(format!(
-        "Kafka stops with \"OutOfMemoryError: Java heap space\". Set {}.",
+        "Kafka exits with \"OutOfMemoryError: Java heap space\". Set {}.",
         new_heap(Some(set), enough)
     )))
 }

@@ -130,13 +130,17 @@ fn jmx_port<'v>(variable: impl Fn(&str) -> Option<(&'v Text, &'v Text)>) -> Opti
         options.contains("management.config.file") || is_set("KAFKA_OPTS") || is_set("JAVA_TOOL_OPTIONS");
     (opens && !is_fine && !elsewhere).then(|| {
         let place = jvm::options(value).find(|o| o.as_str().starts_with(PREFIX)).unwrap_or(value.slice());
-        Finding::at(Code::KL618, place, format!("Java does not start, because {name} opens JMX without a password file"))
-            .label("requires passwords by default")
-            .help(format!(
-                "Java stops with \"Password file not found: …/jmxremote.password\". In a private network, add {PREFIX}authenticate=false and \
-                 {PREFIX}ssl=false."
-            ))
-            .key(name.as_str())
+        Finding::at(
+            Code::KL618,
+            place,
+            format!("Java does not start, because {name} opens JMX without a password file"),
+        )
+        .label("requires passwords by default")
+        .help(format!(
+            "Java exits with \"Password file not found: …/jmxremote.password\". In a private network, \
+                 add {PREFIX}authenticate=false and {PREFIX}ssl=false."
+        ))
+        .key(name.as_str())
     })
 }
 
@@ -156,14 +160,15 @@ fn removed(value: &Text, java: u32) -> Option<Finding> {
             |(since, names): &&(u32, &[&str])| java >= *since && names.iter().any(|n| flag.starts_with(n));
         let (since, _) = REMOVED.iter().find(is_removed)?;
         let advice = if flag.starts_with("Print") || flag.contains("GCLog") {
-            "Leave it out, or replace it with -Xlog:gc*:file=/path/gc.log."
+            "Remove the option, or replace it with -Xlog:gc*:file=/path/gc.log."
         } else {
-            "Leave it out: Java has good defaults, and Kafka's own start script chooses the collector G1."
+            "Remove the option: Java has good defaults, and Kafka's own start script chooses the G1 \
+             collector."
         };
         let message = format!("Java does not start with the option {option}");
         let finding = Finding::at(Code::KL618, option, message)
             .label(format!("no longer exists in Java {since}"))
-            .help(format!("Java stops with \"Unrecognized VM option\", so Kafka never runs. {advice}"));
+            .help(format!("Java exits with \"Unrecognized VM option\", so Kafka never runs. {advice}"));
         Some(finding)
     })
 }
@@ -199,22 +204,27 @@ fn heap(name: &Text, value: &Text) -> Option<Finding> {
         let size = |s: Slice<'_>| Units::Docker.bytes(s.as_str());
         if size(least)? > size(most)? {
             let message = format!(
-                "Java does not start, because its heap begins with {least} (-Xms) but may only have {most} (-Xmx)"
+                "Java does not start, because its initial heap of {least} (-Xms) exceeds the maximum of \
+                 {most} (-Xmx)"
             );
             let finding = Finding::at(Code::KL618, least, message)
-                    .label("more than the maximum")
-                    .related_value(most, "the maximum")
-                    .help("Java stops with \"Initial heap size set to a larger value than the maximum heap size\". Set both to the same size.");
+                .label("more than the maximum")
+                .related_value(most, "the maximum")
+                .help(
+                    "Java exits with \"Initial heap size set to a larger value than the maximum heap size\". \
+                 Set both to the same size.",
+                );
             return Some(finding);
         }
     }
     let first = jvm::options(value).next()?;
     let is_option = first.as_str().starts_with(['-', '@']);
     (name.as_str() == "KAFKA_HEAP_OPTS" && !is_option).then(|| {
-        let message = format!("Java takes {first} in KAFKA_HEAP_OPTS for the name of a class");
-        Finding::at(Code::KL618, first, message)
-            .label("not an option")
-            .help("Java stops with \"Could not find or load main class\". Write options: -Xms1g -Xmx1g.")
+        let message = format!("Java treats {first} in KAFKA_HEAP_OPTS as a class name");
+        Finding::at(Code::KL618, first, message).label("not an option").help(
+            "Java exits with \"Could not find or load main class\". Use JVM options, such as -Xms1g \
+                 -Xmx1g.",
+        )
     })
 }
 
@@ -234,12 +244,13 @@ fn half_heap(node: &Node) -> Option<Finding> {
         return None;
     }
 
-    let message = format!("Java does not start, because its heap begins with 1 GB but may only have {most}");
+    let message =
+        format!("Java does not start, because its initial heap of 1 GB exceeds the maximum of {most}");
     let finding = Finding::at(Code::KL618, most, message)
         .label("less than the default of -Xms")
         .help(
-            "Without KAFKA_HEAP_OPTS, Kafka's start script adds -Xmx1G -Xms1G. Move the heap there: KAFKA_HEAP_OPTS with both -Xms and \
-             -Xmx.",
+            "Without KAFKA_HEAP_OPTS, Kafka's start script adds -Xmx1G -Xms1G. Set both -Xms and -Xmx in \
+             KAFKA_HEAP_OPTS instead.",
         )
         .key(name.as_str());
     Some(finding)

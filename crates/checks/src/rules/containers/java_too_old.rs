@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let finding = Finding::new(Code::KL623, *place, format!("Kafka 4 does not run with Java {java}"))
             .label("too old")
             .related(*release, "this release")
-            .help("It stops with UnsupportedClassVersionError. Brokers and tools need Java 17 or later.");
+            .help("Kafka exits with UnsupportedClassVersionError. Brokers and tools need Java 17 or later.");
         out.push(cx.about(cx.started_by(script.file), finding));
     }
 }

@@ -11,11 +11,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             continue;
         }
 
-        let message = format!("{process} creates topics and ends, but Docker starts it again each time");
+        let message = format!("{process} creates topics and exits, but Docker keeps restarting it");
         let edit = Edit { span: restart.place(), replacement: "\"no\"".to_owned() };
         let finding = Finding::at(Code::KL641, restart.slice(), message)
             .label("restarts it even after it succeeds")
-            .help("The job runs in a loop, and brings back topics that you delete. Write restart: \"no\".")
+            .help("The job runs in a loop, and recreates topics that you delete. Set restart: \"no\".")
             .key("restart")
             .fix(Fix { safety: Safety::Unsafe, message: "write \"no\"".to_owned(), edits: vec![edit] });
         out.push(finding);

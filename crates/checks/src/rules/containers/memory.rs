@@ -44,11 +44,12 @@ fn of_program(cx: &WholeRun<'_>, program: &Neighbour) -> Option<Finding> {
     }
 
     let usual = format!(
-        "Linux kills it when the heap fills up (exit code 137). Raise the limit to at least {}, or lower -Xmx.",
+        "Raise the memory limit to at least {}, or lower -Xmx. Otherwise, the container is OOM-killed \
+         (exit code 137) when the heap fills up.",
         shown(heap.saturating_add(512 * MEBIBYTE))
     );
     let finding = too_large(&program.title(), heap, (limit, most))
-        .related_text(set, "the heap alone")
+        .related_text(set, "the heap size is set here")
         .help(help((limit, most), usual))
         .fix_if(in_mebibytes((limit, most)))
         .key(&variable);
@@ -75,10 +76,10 @@ fn default_of_worker(worker: &Neighbour, process: &Process, (limit, most): (&Tex
             worker.title(),
             shown(most)
         );
-        let usual = "Linux kills the worker when the heap grows (exit code 137). Raise the limit to at least \
-                     1.5 GiB, and set KAFKA_HEAP_OPTS to \"-Xms256m -Xmx1g\".";
+        let usual = "Raise the memory limit to at least 1.5 GiB, and set KAFKA_HEAP_OPTS to \"-Xms256m -Xmx1g\". \
+             Otherwise, the worker is OOM-killed (exit code 137) when the heap grows.";
         Finding::at(Code::KL615, limit.slice(), message)
-            .label("the container's limit comes from here")
+            .label("the memory limit is set here")
             .related(process.name.span(), "KAFKA_HEAP_OPTS is not set; the default heap is 2 GiB")
             .help(help((limit, most), usual.to_owned())).fix_if(in_mebibytes((limit, most)))
             .key("KAFKA_HEAP_OPTS")
@@ -99,12 +100,11 @@ fn share(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
         let message =
             format!("{} may use {percent}% of its memory limit for the Java heap alone", node.title());
         Finding::at(Code::KL615, percent, message)
-            .label("leaves nothing for the rest of Java")
-            .related_text(limit, "the container's limit comes from here")
+            .label("leaves too little for non-heap memory")
+            .related_text(limit, "the memory limit is set here")
             .help(
-                "Linux kills Kafka when the heap fills up (exit code 137). Write \
-                 -XX:MaxRAMPercentage=50: Kafka also needs memory beside the heap, and reads from the page \
-                 cache.",
+                "Use -XX:MaxRAMPercentage=50, because Kafka also needs memory outside the heap and for \
+                 the page cache. Otherwise, Kafka is OOM-killed (exit code 137) when the heap fills up.",
             )
     })
 }
@@ -131,8 +131,8 @@ fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
         _ => String::new(),
     };
     let usual = format!(
-        "Linux kills Kafka when the heap fills up (exit code 137). Raise the limit to at \
-         least {enough}{smaller}."
+        "Raise the memory limit to at least {enough}{smaller}. Otherwise, Kafka is OOM-killed (exit code \
+         137) when the heap fills up."
     );
     Some(finding.help(help((limit, most), usual)).fix_if(in_mebibytes((limit, most))))
 }
@@ -141,11 +141,11 @@ fn too_large(who: &str, heap: u64, (limit, most): (&Text, u64)) -> Finding {
     let message = format!(
         "{who} has a Java heap of {}, which {} its memory limit of {}",
         shown(heap),
-        if heap <= most { "leaves too little room in" } else { "does not fit into" },
+        if heap <= most { "leaves too little room within" } else { "exceeds" },
         shown(most)
     );
     Finding::at(Code::KL615, limit.slice(), message)
-        .label(format!("the container gets {} of memory", shown(most)))
+        .label(format!("the container is limited to {}", shown(most)))
 }
 
 /// The memory limit of a container, as it is written and in bytes.
@@ -159,7 +159,8 @@ pub(super) fn limit_of(model: &Model, at: ProcessRef) -> Option<(&Text, u64)> {
 fn help((limit, most): (&Text, u64), usual: String) -> String {
     match limit.as_str().strip_suffix('m') {
         Some(number) if most < 1024 => format!(
-            "Kubernetes reads m as a thousandth of a byte, so the container cannot start. Write {number}Mi."
+            "Change the limit to {number}Mi. In Kubernetes, the suffix m means thousandths of a byte, so \
+             the container cannot start."
         ),
         _ => usual,
     }

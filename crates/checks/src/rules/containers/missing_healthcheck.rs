@@ -23,7 +23,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
                 if let Some(Damage::Stops(nodes)) = &mut finding.own_harm {
                     nodes.extend(stopped);
                 }
-                reported.insert(at, finding.related_text(condition, "this waits too"));
+                reported.insert(at, finding.related_text(condition, "also waits"));
                 continue;
             }
             let Some(on) = cx.model.process(at).filter(|s| s.health_test.is_none()) else { continue };
@@ -35,11 +35,11 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             let message =
                 format!("{} waits until {name} is healthy, but {name} has no health check", waiting.name);
             let mut finding = Finding::at(Code::KL614, condition.slice(), message)
-                .label("this can never be true")
-                .related_text(&on.name, "has no healthcheck, nor does its image")
+                .label("this condition is never met")
+                .related_text(&on.name, "neither the service nor its image has a health check")
                 .help(format!(
-                    "`docker compose up` stops: `dependency failed to start: container {name} has no healthcheck configured`. Add a \
-                     healthcheck to {name}, or wait with condition: service_started."
+                    "`docker compose up` fails with `dependency failed to start: container {name} has no \
+                 healthcheck configured`. Add a healthcheck to {name}, or use condition: service_started."
                 ))
                 .harm(Damage::Stops(Vec::from_iter(stopped)))
                 .key("depends_on");

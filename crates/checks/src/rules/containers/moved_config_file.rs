@@ -49,6 +49,6 @@ fn finding(file: &Text) -> Finding {
         ", and format with --standalone, because that file has no voters"
     };
     Finding::at(Code::KL621, file.slice(), format!("Kafka 4 has no file {file}"))
-        .label("the folder config/kraft ended with Kafka 3.9")
-        .help(format!("The command stops without the file. Use config/{named}{more}."))
+        .label("config/kraft was removed in Kafka 4.0")
+        .help(format!("The command fails without the file. Use config/{named}{more}."))
 }

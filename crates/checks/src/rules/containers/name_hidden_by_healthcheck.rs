@@ -48,8 +48,8 @@ fn controller(cx: &WholeRun<'_>, at: ProcessRef, service: &Process) -> Option<Fi
         node.title()
     );
     let finding = finding(voter.address.host, message).related(test.span, "the health check").help(
-        "The controller stops with `UnknownHostException`, and Swarm starts it again and again. Remove the health check, or set `hostname` \
-         to the same name if there is only one voter.",
+        "The controller exits with `UnknownHostException`, and Swarm keeps restarting it. Remove the \
+         health check, or set `hostname` to the same name if there is only one voter.",
     );
     Some(cx.about(node, finding))
 }
@@ -74,7 +74,8 @@ fn own_name(cx: &WholeRun<'_>, at: ProcessRef, service: &Process) -> Option<Find
         "the health check of {name} connects to the name of its service, but Swarm hides that until the service is healthy"
     );
     Some(finding(place, message).help(format!(
-        "The check never succeeds, so Swarm stops the task and starts another one. Add hostname: {name}, which the container always knows."
+        "The check never succeeds, so Swarm stops the task and starts another one. Add hostname: {name}, \
+         which the container can always resolve."
     )))
 }
 
@@ -90,6 +91,6 @@ fn connect(service: &Process) -> Option<Finding> {
     );
     Some(finding(host.slice(), message).help(format!(
         "The image's own health check never succeeds, so Swarm keeps replacing the task. Add hostname: \
-         {host}, which the container always knows."
+         {host}, which the container can always resolve."
     )))
 }

@@ -26,7 +26,10 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         );
         let finding = Finding::at(Code::KL629, volume.target.slice(), message)
             .label("the start script of the image writes here")
-            .help(format!("The container stops before Kafka starts. Mount only the single files that you need, each {how}."))
+            .help(format!(
+                "The container exits before Kafka starts. Mount only the individual files that you need, \
+                 each {how}."
+            ))
             .key("server.properties");
         out.push(finding);
         return;
@@ -47,7 +50,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     );
     let finding = Finding::at(Code::KL629, value.slice(), message)
         .label("only mounts are writable")
-        .help(format!("The container stops before Kafka starts. Remove this line{advice}."))
+        .help(format!("The container exits before Kafka starts. Remove this line{advice}."))
         .key("read_only");
     out.push(finding);
 }

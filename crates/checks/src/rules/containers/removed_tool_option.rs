@@ -127,7 +127,7 @@ fn moved(word: &Text, versions: VersionSet) -> Option<Finding> {
         Finding::at(Code::KL622, word.slice(), format!("Kafka no longer has the class {class}"))
             .label(format!("moved in Kafka {}.{}", since.0, since.1))
             .help(format!(
-                "Java stops with \"Could not find or load main class\". Write org.apache.kafka.tools.{name}."
+                "Java exits with \"Could not find or load main class\". Use org.apache.kafka.tools.{name}."
             ))
             .replacing(word.slice(), format!("org.apache.kafka.tools.{name}"))
     })
@@ -158,7 +158,7 @@ fn misspelt(tool: &str, word: &Text) -> Option<Finding> {
     let message = format!("{tool} has no option {name}");
     let finding = Finding::at(Code::KL622, word.slice().range(0..name.len()), message)
         .label("unknown option")
-        .help(format!("The tool stops without doing anything. Write {right}."))
+        .help(format!("The tool exits without doing anything. Use {right}."))
         .replacing(word.slice().range(0..name.len()), right);
     Some(finding)
 }
@@ -174,7 +174,7 @@ fn finding(tool: &str, word: Slice<'_>, option: &str, (major, minor, _): Parts, 
     Finding::at(Code::KL622, word, format!("{tool} has no option {option}"))
         .label(format!("removed in Kafka {major}.{minor}"))
         .help(format!(
-            "The tool stops with \"{} is not a recognized option\". Write {instead}.",
+            "The tool exits with \"{} is not a recognized option\". Use {instead}.",
             option.trim_start_matches('-')
         ))
         .fix_if(fix)

@@ -68,7 +68,7 @@ impl<'m> Started<'m> {
         let profile = other.workload().profiles.first()?;
         let message = format!("{process} depends on {}, which this command does not start", other.name);
         let finding = Finding::at(Code::KL637, on.service.slice(), message)
-                .label("switched off")
+                .label("not enabled")
                 .related_text(profile, "only started with this profile")
                 .related_text(&self.start.verb, "started without a profile")
                 .help(format!("Compose refuses to start anything: \"depends on undefined service\". Remove `profiles`, or start with --profile {profile}."))
@@ -99,15 +99,18 @@ impl<'m> Started<'m> {
         let (_, process) = off.first()?;
         let profile = process.workload().profiles.first()?;
         let message = format!(
-            "{} of {total} voters are never started, because the profile of {} is switched off",
+            "{} of {total} voters are never started, because the profile of {} is not enabled",
             off.len(),
             join_nodes(off.iter().map(|(node, _)| node))
         );
         let finding = Finding::at(Code::KL637, profile.slice(), message)
-                .label("only started with this profile")
-                .related_text(&self.start.verb, "started without a profile")
-                .help(format!("The others find no majority, so no leader is elected and no broker starts. Remove `profiles`, or start with --profile {profile}."))
-                .key("profiles");
+            .label("only started with this profile")
+            .related_text(&self.start.verb, "started without a profile")
+            .help(format!(
+                "The remaining voters have no majority, so no leader is elected and no broker starts. \
+                 Remove `profiles`, or start with --profile {profile}."
+            ))
+            .key("profiles");
         Some(finding.harm(Damage::Stops(off.iter().map(|(node, _)| node.at).collect())))
     }
 
@@ -120,21 +123,23 @@ impl<'m> Started<'m> {
         let mut out = Vec::new();
         let condition = processes().flat_map(|s| &s.depends_on).find_map(|on| on.condition.as_ref());
         if let Some(condition) = condition {
-            let message = "docker stack deploy refuses a file with conditions in depends_on";
+            let message = "docker stack deploy rejects a file with conditions in depends_on";
             out.push(
                 Finding::at(Code::KL638, condition.slice(), message)
                     .label("only for docker compose")
-                    .help("It stops with \"depends_on must be a list\". Swarm starts everything at once: remove depends_on, and let programs try again.")
+                    .help("The command fails with \"depends_on must be a list\". Swarm starts everything at once: \
+                 remove depends_on, and let clients retry.")
                     .key("depends_on"),
             );
         }
         if let Some(memory) = processes().filter(|s| s.switches.has_mem_limit).find_map(|s| s.memory.as_ref())
         {
-            let message = "docker stack deploy refuses a file with mem_limit";
+            let message = "docker stack deploy rejects a file with mem_limit";
             out.push(
                 Finding::at(Code::KL638, memory.slice(), message)
                     .label("only for docker compose")
-                    .help("It stops with \"Additional property mem_limit is not allowed\". Write the limit under deploy.resources.limits.memory.")
+                    .help("The command fails with \"Additional property mem_limit is not allowed\". Set the limit \
+                 under deploy.resources.limits.memory.")
                     .key("mem_limit"),
             );
         }
@@ -155,11 +160,11 @@ impl<'m> Started<'m> {
 
             let (_, advertised) = node.advertised()?;
             let listener = advertised.iter().find(|l| l.host.known() == Some(host))?;
-            let message = format!("nobody finds {node} under the name {host} in a stack of Docker Swarm");
+            let message = format!("{node} cannot be reached as {host} in a Docker Swarm stack");
             let finding = Finding::at(Code::KL638, listener.host, message)
-                .label("not known to other containers")
+                .label("other containers cannot resolve this name")
                 .related_text(name, "ignored by docker stack deploy")
-                .help(format!("Swarm only knows services by their own names. Advertise {process} instead."))
+                .help(format!("Swarm only resolves service names. Advertise {process} instead."))
                 .key("container_name")
                 .node(node);
             Some(finding)

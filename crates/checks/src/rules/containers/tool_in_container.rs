@@ -138,11 +138,11 @@ fn not_found(node: &Node, command: &Command) -> Option<Finding> {
     let program =
         word.known().filter(|program| !program.contains('/') || FOLDERS.contains(&path::parent(program)))?;
     let Misnamed { label, help, right } = misnamed(image_facts(node), tool(command)?, program)?;
-    let message = format!("a script runs {program} in {node}, but its image has no such command");
+    let message = format!("a script runs {program} in {node}, but that command is not found in its image");
     let finding = Finding::at(Code::KL626, word.slice(), message)
         .label(label)
         .harm(Harm::None)
-        .help(format!("The command fails: `executable file not found`. {help}"))
+        .help(format!("The command fails with `executable file not found`. {help}"))
         .fix_if(right.and_then(|right| Fix::replace(word.slice(), right)));
     Some(finding)
 }
@@ -160,14 +160,14 @@ fn own<'c>(command: &'c Command) -> Option<Asked<'c>> {
 fn in_new_container(node: &Node, command: &Command) -> Option<Finding> {
     let asked = own(command)?;
     let message = format!(
-        "the tool looks for Kafka at {}:{}, but it runs in a new container, and not in that of {node}",
+        "the tool looks for Kafka at {}:{}, but it runs in a new container, not in the one that runs {node}",
         asked.host, asked.port
     );
     Some(
         Finding::at(Code::KL801, asked.place, message)
             .label("the new container itself")
             .help("`docker compose run` starts a second container of the service, in which no Kafka runs.")
-            .advise("Use `docker compose exec`, which runs the command in the first one."),
+            .advise("Use `docker compose exec`, which runs the command in the existing container."),
     )
 }
 
@@ -178,9 +178,9 @@ fn no_listener(node: &Node, command: &Command) -> Option<Finding> {
     let message =
         format!("the tool connects to port {} in the container of {node}, where nothing listens", asked.port);
     let finding = Finding::at(Code::KL801, asked.place, message)
-        .label("no listener has this port")
-        .related_value(setting.place(), "its listeners")
-        .help("The command runs inside the container, where published ports do not exist.")
+        .label("no listener uses this port")
+        .related_value(setting.place(), "the configured listeners")
+        .help("The command runs inside the container, where ports published on the host do not apply.")
         .advise("Use the port of one of the listeners.");
     Some(finding)
 }
@@ -193,7 +193,8 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Find
 
     let advertised = only_on_host(cx, node, command, &asked)?;
     let message = format!(
-        "a tool in {node} connects to {}:{} and is sent to port {}, which only the host has",
+        "a tool in {node} connects to {}:{}, but the broker advertises port {}, which is only open on the \
+         host",
         asked.host, asked.port, advertised.port_text
     );
     let is_for_containers = |l: &Listener<'_>| {
@@ -209,9 +210,9 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Find
         ),
     };
     let finding = Finding::at(Code::KL226, asked.place, message)
-        .label("the listener for programs on the host")
-        .related_value(advertised.entry, "nothing listens here in the container")
-        .help("Only the first connection works, and the tool then times out.")
+        .label("this listener is for clients on the host")
+        .related_value(advertised.entry, "not reachable from inside the container")
+        .help("Only the bootstrap connection works, and the tool then times out.")
         .advise(advice);
     Some(finding)
 }
@@ -233,10 +234,10 @@ fn inherits(node: &Node, command: &Command, place: Span, taken: &Taken, how: &st
     let Taken { name, value, what, stops } = taken;
     let mut names = command.texts().map(path::file_name);
     let tool = names.find(|name| name.starts_with("kafka-")).unwrap_or(command.program());
-    let message = format!("{tool} tries to open {what} that {node} already uses");
+    let message = format!("{tool} tries to open {what}, which {node} already uses");
     Finding::new(Code::KL628, place, message)
         .label(format!("inherits {name}"))
         .related_text(value, "used by Kafka and by each tool in its container")
-        .help(format!("The tool stops with {stops}. Clear the variable for it: {how} {name}= …"))
+        .help(format!("The tool exits with {stops}. Clear the variable for it: {how} {name}= …"))
         .key(name.as_str())
 }

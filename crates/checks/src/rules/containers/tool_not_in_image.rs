@@ -43,8 +43,8 @@ fn install(node: &Node) -> Option<Finding> {
             let message =
                 format!("the image of {node} cannot be built: {name} is not found in {}", built.base);
             let finding = Finding::new(Code::KL626, word.span, message)
-                .label("no package manager from 8.3 on")
-                .help("Copy the program from another stage with COPY --from, or build on an earlier release.")
+                .label("images from 8.3 on have no package manager")
+                .help("Copy the tool from another build stage with COPY --from, or build on an earlier release.")
                 .key(name);
             return Some(finding);
         }
@@ -52,17 +52,18 @@ fn install(node: &Node) -> Option<Finding> {
             let message =
                 format!("the image of {node} cannot be built: {name} is not found in {}", built.base);
             let finding = Finding::new(Code::KL626, word.span, message)
-                .label("another distribution's")
-                .help(format!("This image has {first}. Write USER root before it, and USER {user} after it."))
+                .label("belongs to another Linux distribution")
+                .help(format!("Use {first}, this image's package manager. Add `USER root` before this line, and `USER \
+                 {user}` after it."))
                 .key(name);
             return Some(finding);
         }
         let message = format!("the image of {node} cannot be built: {name} needs root, but runs as {user}");
         as_user.is_none().then(|| {
             Finding::new(Code::KL626, word.span, message)
-                .label("not allowed to install anything")
-                .related_text(&built.base, "its user is not root")
-                .help(format!("Write USER root before this line, and USER {user} after it."))
+                .label("only root can install packages")
+                .related_text(&built.base, "this image does not run as root")
+                .help(format!("Add `USER root` before this line, and `USER {user}` after it."))
                 .key(name)
         })
     })
@@ -87,7 +88,7 @@ fn judge(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     let finding = Finding::at(Code::KL626, word.slice(), message)
         .severity(if is_certain { Severity::Error } else { Severity::Warning })
         .label(what)
-        .related_text(image, "the image")
+        .related_text(image, "runs in this image")
         .help(help)
         .key(name)
         .fix_if(right.and_then(|right| Fix::replace(word.slice(), right)));
@@ -108,11 +109,11 @@ fn waits_without_nc(cx: &Context<'_>, process: &Process) -> Option<Finding> {
         .facts
         .contents(image.as_str(), known.image.versions)
         .filter(|has| has.lacks("nc", known.image.versions) && !installs)?;
-    let message = format!("{process} uses nc to wait for a port, but its image has no nc");
+    let message = format!("{process} uses nc to wait for a port, but its image does not include nc");
     let finding = Finding::at(Code::KL626, word.slice(), message)
         .severity(Severity::Warning)
-        .label("fails each time, so the loop never ends")
-        .related_text(image, "the image")
+        .label("always fails, so the loop never ends")
+        .related_text(image, "runs in this image")
         .help("Connect to the port with bash instead: `bash -c '</dev/tcp/HOST/PORT'`.")
         .key("nc");
     Some(finding)
@@ -170,7 +171,8 @@ pub(super) fn misnamed(facts: &Facts, name: &str, program: &str) -> Option<Misna
     let tools = facts.tools;
     let title = tools.shared_title.unwrap_or(facts.title);
     if facts.is_native {
-        let help = "This image contains only the server. Use apache/kafka for the tools.".to_owned();
+        let help =
+            "Run the tool in apache/kafka instead. This image only contains the Kafka server.".to_owned();
         return Some(Misnamed { label: format!("{title} has no command-line tools"), help, right: None });
     }
     if !(tools.is_wrong)(program) {
@@ -179,12 +181,12 @@ pub(super) fn misnamed(facts: &Facts, name: &str, program: &str) -> Option<Misna
 
     let label = match tools.folder {
         Some(_) => format!("not found in {title} under this name"),
-        None => format!("has another name in {title}"),
+        None => format!("has a different name in {title}"),
     };
     let advice = match (tools.folder, tools.suffix) {
-        (Some(_), _) => "Write the full path:",
-        (None, "") => "In this image the tools do not end in .sh. Write",
-        (None, _) => "In this image the tools end in .sh. Write",
+        (Some(_), _) => "Use the full path:",
+        (None, "") => "In this image, tool names do not end in .sh, so use",
+        (None, _) => "In this image, tool names end in .sh, so use",
     };
     let right = format!("{}{name}{}", tools.folder.unwrap_or_default(), tools.suffix);
     Some(Misnamed { label, help: format!("{advice} {right}."), right: Some(right) })

@@ -51,12 +51,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         config.folder
     );
     let finding = Finding::at(Code::KL636, user.slice(), message)
-            .label("not the user of the image")
-            .help(format!(
-                "The image's start script writes Kafka's configuration there, so the container stops before Kafka starts. Remove {lines}: the \
-                 image runs Kafka as user {}.",
-                contents.user
-            ))
-            .key("user");
+        .label("not the user of the image")
+        .help(format!(
+            "The image's start script writes Kafka's configuration there, so the container exits \
+                 before Kafka starts. Remove {lines}: the image runs Kafka as user {}.",
+            contents.user
+        ))
+        .key("user");
     out.push(finding);
 }

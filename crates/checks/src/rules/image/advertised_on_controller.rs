@@ -32,12 +32,17 @@ fn by_image(node: &Node, setting: &Setting) -> Option<Finding> {
         return None;
     }
     let image = image_facts(node).title;
-    let finding = finding(node, setting, format!("{image} does not start a pure controller with KAFKA_ADVERTISED_LISTENERS"))
-        .label("refused by the image's script")
-        .help(
-            "The script stops with \"KAFKA_ADVERTISED_LISTENERS is not supported on a KRaft controller.\", on every release. \
-             Remove the variable: brokers find the controllers through controller.quorum.voters.",
-        );
+    let finding = finding(
+        node,
+        setting,
+        format!("{image} does not start a controller-only node that sets KAFKA_ADVERTISED_LISTENERS"),
+    )
+    .label("rejected by the image's start script")
+    .help(
+        "In every release, the start script exits with \"KAFKA_ADVERTISED_LISTENERS is not supported \
+             on a KRaft controller.\" Remove the variable: brokers find the controllers through \
+             controller.quorum.voters.",
+    );
     refusal(node, refusing, RefusedBy::Image, finding)
 }
 
@@ -47,9 +52,10 @@ fn by_kafka(node: &Node, setting: &Setting) -> Option<Finding> {
     let since = if none { (3, 3, 2) } else { (3, 1, 0) };
     let refusing = VersionSet::between(since, (3, 9, 0));
     let stops = match node.versions.within(VersionSet::before((3, 3, 2))) {
-        true => "This release stops with any value, even one for the controller listener.",
+        true => "This release rejects any value, even one for the controller listener.",
         false => {
-            "Kafka up to 3.8 stops with \"The advertised.listeners config must be empty when process.roles=controller\"."
+            "Kafka up to 3.8 exits with \"The advertised.listeners config must be empty when \
+             process.roles=controller\"."
         }
     };
     let advice = match is_demanded(node) {

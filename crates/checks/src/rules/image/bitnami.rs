@@ -45,12 +45,14 @@ fn both_modes(node: &Node) -> Option<Finding> {
     let migration = node.settings.get("zookeeper.metadata.migration.enable");
     let name = zookeeper.name.as_str();
     migration.is_none_or(|s| s.value.known() == Some("false")).then(|| {
-        let message = format!("the Bitnami image refuses {name} of {node}, which runs in KRaft mode");
+        let message = format!("the Bitnami image rejects {name} of {node}, which runs in KRaft mode");
         Finding::at(Code::KL612, zookeeper.place(), message)
             .label("only for ZooKeeper mode")
             .related_value(roles.place(), "turns on KRaft mode")
             .help(format!(
-                "The script stops with \"Both KRaft mode and Zookeeper modes are configured\". Remove {name}. If the broker has data from ZooKeeper mode, keep that mode until you have migrated it."
+                "The start script exits with \"Both KRaft mode and Zookeeper modes are configured\". \
+                 Remove {name}. If the broker has data from ZooKeeper mode, keep that mode until you have \
+                 migrated it."
             ))
             .key(zookeeper.key())
     })
@@ -66,13 +68,14 @@ fn low_port(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
 
     let (setting, listeners) = node.listeners()?;
     let low = listeners.iter().find(|l| l.port().is_some_and(|port| (1..1024).contains(&port)))?;
-    let message = format!("the Bitnami image refuses port {} of {node}", low.port()?);
+    let message = format!("the Bitnami image rejects port {} of {node}", low.port()?);
     let finding = Finding::at(Code::KL612, low.entry, message)
-            .label("below 1024, which only root may use")
-            .help(
-                "The script stops with \"An invalid port was specified\". Use a port above 1023 here, and publish it under the low number.",
-            )
-            .key(setting.key());
+        .label("only root may use ports below 1024")
+        .help(
+            "The start script exits with \"An invalid port was specified\". Use a port above 1023 \
+                 here, and publish it as the lower port on the host.",
+        )
+        .key(setting.key());
     Some(finding)
 }
 
@@ -84,10 +87,13 @@ fn store_type(node: &Node) -> Option<Finding> {
     let (name, value) = node.variable("KAFKA_TLS_TYPE")?;
     let kind = value.known().map(str::trim).filter(|kind| !kind.is_empty())?;
     (!["JKS", "PEM"].iter().any(|known| kind.eq_ignore_ascii_case(known))).then(|| {
-        let message = format!("the Bitnami image does not know KAFKA_TLS_TYPE {kind} of {node}");
+        let message = format!("the Bitnami image does not support KAFKA_TLS_TYPE {kind} of {node}");
         Finding::at(Code::KL612, value.slice(), message)
             .label("neither JKS nor PEM")
-            .help("The script stops with \"The allowed values for KAFKA_TLS_TYPE are: JKS PEM\". Convert the key store to one of these.")
+            .help(
+                "The start script exits with \"The allowed values for KAFKA_TLS_TYPE are: JKS PEM\". \
+                 Convert the key store to one of these.",
+            )
             .key(name.as_str())
     })
 }
@@ -125,10 +131,14 @@ fn passwords(node: &Node, entry: &Entry) -> Option<Finding> {
         crate::base::english::count(words, "password")
     );
     let mut finding = Finding::at(Code::KL612, place.slice(), message)
-        .label(if passwords.is_some() { "KAFKA_CLIENT_PASSWORDS" } else { "KAFKA_CLIENT_PASSWORDS is not set" })
+        .label(if passwords.is_some() {
+            "KAFKA_CLIENT_PASSWORDS"
+        } else {
+            "KAFKA_CLIENT_PASSWORDS is not set"
+        })
         .help(
-            "The script splits both lists at commas, semicolons and spaces, and stops if their numbers differ. Give each user in \
-             KAFKA_CLIENT_USERS one password, without these characters.",
+            "The start script splits both lists at commas, semicolons and spaces, and exits if their \
+             lengths differ. Give each user in KAFKA_CLIENT_USERS one password, without these characters.",
         )
         .key("KAFKA_CLIENT_PASSWORDS");
     if let (Some((_, users)), Some(_)) = (users, passwords) {
@@ -166,13 +176,14 @@ fn mechanism(node: &Node) -> Option<Finding> {
             };
             (!has(node, row.1)).then_some(row)
         })?;
-    let message = format!("{node} has no value for {variable}, which the Bitnami image needs to start");
+    let message = format!("{node} is missing {variable}, which the Bitnami image needs to start");
     let finding = Finding::at(Code::KL603, map.value.slice(), message)
-            .label(format!("SASL between {who}"))
-            .help(format!(
-                "The image's script stops, because it does not know the mechanism of this listener. Set {variable}, for example to PLAIN."
-            ))
-            .key(key);
+        .label(format!("SASL between {who}"))
+        .help(format!(
+            "The image's start script exits, because this listener has no SASL mechanism. Set \
+                 {variable}, for example to PLAIN."
+        ))
+        .key(key);
     Some(finding)
 }
 
@@ -190,11 +201,11 @@ fn plaintext(node: &Node) -> Option<(VersionSet, Finding)> {
     if !node.versions.within(old) || is_secured || node.variable(NAME).is_some_and(|(_, v)| !is_blank(v)) {
         return None;
     }
-    let message = format!("{node} has no value for {NAME}, which this Bitnami image needs to start");
+    let message = format!("{node} is missing {NAME}, which this Bitnami image needs to start");
     let finding = Finding::new(Code::KL603, node.anchor, message)
         .label("no listener has TLS or SASL")
         .help(format!(
-            "Images before August 2023 stop with \"does not configure a secure listener\". Set {NAME} to \
+            "Images before August 2023 exit with \"does not configure a secure listener\". Set {NAME} to \
              \"yes\", or use a later image."
         ))
         .key(NAME);
@@ -209,11 +220,13 @@ fn old_id(node: &Node) -> Option<(VersionSet, Finding)> {
     if !node.versions.within(old) || !is_kraft || names.iter().any(|name| node.variable(name).is_some()) {
         return None;
     }
-    let message =
-        format!("{node} has no value for KAFKA_CFG_BROKER_ID, which this Bitnami image needs to start");
+    let message = format!("{node} is missing KAFKA_CFG_BROKER_ID, which this Bitnami image needs to start");
     let mut finding = Finding::new(Code::KL603, node.anchor, message)
         .label("KAFKA_CFG_BROKER_ID is not set")
-        .help("Images before 2023 stop with \"KRaft requires KAFKA_CFG_BROKER_ID to be set\". Set it to the node's id.")
+        .help(
+            "Images before 2023 exit with \"KRaft requires KAFKA_CFG_BROKER_ID to be set\". Set it to the \
+             node's id.",
+        )
         .key("broker.id");
     if let Some((name, _)) = node.variable("KAFKA_CFG_NODE_ID") {
         finding = finding.related_text(name, "only later images read this");
@@ -250,9 +263,9 @@ fn initial_controllers(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     let finding = Finding::at(Code::KL603, list.value.slice(), message)
         .label("names several controllers")
         .help(
-            "From 4.1 on, this image formats each controller with --standalone, so that the others \
-                 never join it, or it stops. Set KAFKA_INITIAL_CONTROLLERS to <id>@<host>:<port>:<directory \
-                 id> of each controller, the same on all.",
+            "From 4.1 on, this image either formats each controller with --standalone, so that the others \
+             never join it, or exits. Set KAFKA_INITIAL_CONTROLLERS to <id>@<host>:<port>:<directory id> \
+             of each controller, with the same value on every node.",
         )
         .severity(Severity::Warning)
         .key(NAME);
@@ -287,7 +300,8 @@ fn underscore(node: &Node) -> Option<Finding> {
     let is_lost = |name: &str| name.starts_with("KAFKA_CFG_LISTENER_NAME_") && name.contains("__");
     let name =
         node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| &s.name).find(|n| is_lost(n.as_str()))?;
-    let message = format!("{name} has no effect: the Bitnami image cannot write an underscore");
+    let message =
+        format!("{name} has no effect: the Bitnami image cannot put an underscore into a setting's name");
     let finding = Finding::at(Code::KL602, name.slice(), message)
             .label("`__` becomes `..`")
             .help("No listener has such a name. Give the listener a name without an underscore, here and in the other settings.")

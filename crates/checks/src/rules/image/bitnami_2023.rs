@@ -17,7 +17,7 @@ pub(super) fn missing(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
 }
 
 fn finding(node: &Node, image: &Text, name: &str) -> Finding {
-    let message = format!("{node} has no value for {name}, which this Bitnami image needs to start");
+    let message = format!("{node} is missing {name}, which this Bitnami image needs to start");
     Finding::at(Code::KL603, image.slice(), message)
 }
 
@@ -27,7 +27,7 @@ fn without_id(node: &Node, image: &Text) -> Finding {
     if has_revision || !has(node, "broker.id") {
         return finding(node, image, ID).key("node.id");
     }
-    let message = format!("{node} has no value for {ID}, which the last Bitnami image with this tag needs");
+    let message = format!("{node} is missing {ID}, which the last Bitnami image with this tag needs");
     Finding::at(Code::KL603, image.slice(), message).severity(Severity::Info).key("node.id")
 }
 
@@ -45,7 +45,9 @@ fn switch(node: &Node, image: &Text) -> Option<Finding> {
         finding(node, image, NAME)
             .label("starts in KRaft mode by default")
             .related_text(&zookeeper.name, "meant for ZooKeeper")
-            .help(format!("Kafka stops, because it has no listener CONTROLLER. Set {NAME} to \"no\"."))
+            .help(format!(
+                "Kafka fails to start, because it has no CONTROLLER listener. Set {NAME} to \"no\"."
+            ))
             .key(NAME),
     )
 }
@@ -55,9 +57,9 @@ fn id(node: &Node, image: &Text) -> Option<Finding> {
     let voters = node.settings.get("controller.quorum.voters")?;
     (!has(node, "node.id") && !has(node, "zookeeper.connect")).then(|| {
         without_id(node, image)
-            .label("does not take the id of a broker instead")
-            .related_text(&voters.name, "with voters, the id has no default")
-            .help(format!("The script stops. Set {ID} to the node's id."))
+            .label("does not fall back to the broker id")
+            .related_text(&voters.name, "with a voter list, the node id has no default")
+            .help(format!("The start script exits. Set {ID} to the node's id."))
     })
 }
 
@@ -69,6 +71,6 @@ fn role_or_id(node: &Node, image: &Text) -> Option<Finding> {
         (true, false) => (without_id(node, image), ID),
         (true, true) => return None,
     };
-    let help = format!("Unlike earlier images of this release, this one stops without it. Set {name}.");
-    Some(found.label("has the scripts of August 2023").help(help))
+    let help = format!("Unlike earlier images of this release, this one requires the variable. Set {name}.");
+    Some(found.label("uses the start scripts from August 2023").help(help))
 }

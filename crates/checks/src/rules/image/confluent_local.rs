@@ -30,8 +30,8 @@ fn jmx_port(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
 
     let finding = Finding::at(Code::KL602, name.slice(), message)
         .severity(if is_used { Severity::Warning } else { Severity::Info })
-        .label("read by Confluent's other images")
-        .help("Kafka opens no port for JMX. Rename the variable to JMX_PORT.")
+        .label("only read by Confluent's other images")
+        .help("Rename the variable to JMX_PORT. Otherwise, Kafka does not open a JMX port.")
         .key(name.as_str());
     Some(finding)
 }
@@ -43,15 +43,15 @@ fn two_options(node: &Node) -> Option<Finding> {
     if !several || !node.versions.within(VersionSet::before((4, 1, 0))) {
         return None;
     }
-    let message = format!("confluent-local takes the options in {name} of {node} for a single one");
+    let message = format!("confluent-local treats all options in {name} of {node} as a single option");
     let finding = Finding::at(Code::KL612, value.slice(), message)
-            .label("several options")
-            .severity(Severity::Warning)
-            .help(
-                "The script that waits for Kafka fails, for example with \"Invalid maximum heap size\". Put the heap into KAFKA_HEAP_OPTS, and \
-                 other options into JAVA_TOOL_OPTIONS.",
-            )
-            .key(name.as_str());
+        .label("several options")
+        .severity(Severity::Warning)
+        .help(
+            "The script that waits for Kafka fails, for example with \"Invalid maximum heap size\". \
+                 Set the heap size in KAFKA_HEAP_OPTS, and other options in JAVA_TOOL_OPTIONS.",
+        )
+        .key(name.as_str());
     Some(finding)
 }
 

@@ -43,22 +43,23 @@ fn finding(cx: &OneNode<'_>, first: &Text, count: usize, lacking: &[&'static str
         n => format!("{first} and {} replace", counted(n - 1, "more KAFKA_ variable")),
     };
     let is = if lacking.len() == 1 { "is" } else { "are" };
-    let why = format!("{image} uses its own server.properties only if no variable becomes a setting.");
+    let why =
+        format!("{image} uses its own server.properties only if no Kafka setting is given as a variable.");
 
     let whole = if count > 0 { whole_node::settings(cx, node) } else { None };
     let help = match &whole {
         Some(all) => Advice::from(why).then(all.advice_after(format!("To run {node} as a single node,"))),
         None if count == 0 => {
-            format!("This is a bug of {image} 3.7.0, which takes {first} for a setting. Use 3.7.1 or later.")
+            format!("This is a bug in {image} 3.7.0, which treats {first} as a setting. Use 3.7.1 or later.")
                 .into()
         }
         None => {
             let more = ["listeners", "advertised.listeners"].into_iter().filter(|key| !has(node, key));
             let needed = Vec::from_iter(lacking.iter().copied().chain(more).map(|key| spelled(node, key)));
             format!(
-                "{why} Set {} too, and with fewer than three brokers lower \
-                 KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR and KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR \
-                 to their number.",
+                "{why} Set {} too. With fewer than three brokers, also lower \
+                 KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR and \
+                 KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR to the number of brokers.",
                 join_names(&needed)
             )
             .into()
@@ -68,7 +69,7 @@ fn finding(cx: &OneNode<'_>, first: &Text, count: usize, lacking: &[&'static str
     let message =
         format!("{what} the whole default configuration of {image}, so {} {is} missing", join_names(lacking));
     let mut finding = Finding::new(Code::KL604, first.span(), message)
-        .label(if count > 1 { "the first of them" } else { "this switches off the default configuration" })
+        .label(if count > 1 { "the first of them" } else { "this disables the default configuration" })
         .related(node.anchor, format!("{node} needs a complete configuration"))
         .help(help)
         .effect(Effect::RefusesStart, Some(RefusedBy::Config))

@@ -24,15 +24,16 @@ fn judge(node: &Node, reference: &Reference<'_>) -> Option<Judgement> {
     match node.image.family {
         Family::Wurstmeister => Some((
             "wurstmeister/kafka does not support KRaft mode",
-            "Its script stops with \"missing mandatory config: KAFKA_ZOOKEEPER_CONNECT\". Use apache/kafka.",
+            "Its start script exits with \"missing mandatory config: KAFKA_ZOOKEEPER_CONNECT\". Use \
+             apache/kafka.",
             Severity::Error,
         )),
         Family::Confluent | Family::ConfluentServer => {
             let old = node.is_early() || node.versions.within(VersionSet::before((3, 4, 0)));
             old.then_some((
                 "Confluent images before 7.4 only start in ZooKeeper mode",
-                "The image's script stops with \"KAFKA_ZOOKEEPER_CONNECT is required.\" Use 7.4 or later, and set CLUSTER_ID: \
-                 these images require it in KRaft mode.",
+                "The image's start script exits with \"KAFKA_ZOOKEEPER_CONNECT is required.\" Use 7.4 or \
+                 later, and set CLUSTER_ID: these images require it in KRaft mode.",
                 Severity::Error,
             ))
         }

@@ -12,7 +12,8 @@ use model::Entry;
 const KRAFT: &str = "KAFKA_PROCESS_ROLES, KAFKA_NODE_ID, KAFKA_CONTROLLER_QUORUM_VOTERS, KAFKA_CONTROLLER_LISTENER_NAMES, \
                      KAFKA_LISTENERS and CLUSTER_ID";
 
-const DERIVED: &str = "From 8.1 on, the image derives an invalid value from KAFKA_ADVERTISED_LISTENERS, and Kafka does not start.";
+const DERIVED: &str = "Without KAFKA_LISTENERS, images from 8.1 on derive an invalid value from KAFKA_ADVERTISED_LISTENERS, \
+     and Kafka fails to start.";
 
 type Why = Option<(Span, &'static str)>;
 
@@ -81,8 +82,11 @@ fn program_logs(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     }
     let message = format!("{node} cannot write its own log files, because LOG_DIR is not set");
     let finding = Finding::at(Code::KL603, image.slice(), message)
-        .label("the user of this image cannot write to /opt/kafka/logs")
-        .help("Java stops with \"Invalid -Xlog option\", so Kafka never runs. Set LOG_DIR to /tmp/logs.")
+        .label("the image's user cannot write to /opt/kafka/logs")
+        .help(
+            "Set LOG_DIR to /tmp/logs. Otherwise, Java exits with \"Invalid -Xlog option\" before Kafka \
+             starts.",
+        )
         .effect(Effect::RefusesStart, Some(RefusedBy::Broker))
         .severity(Severity::Warning)
         .key("LOG_DIR");
@@ -120,26 +124,26 @@ fn applies(node: &Node, when: When) -> Option<Why> {
         }
         When::Ssl => {
             let (_, value) = advertised().filter(|(_, v)| v.as_str().contains("SSL://"))?;
-            Some(Some((value.span(), "a listener with SSL is advertised")))
+            Some(Some((value.span(), "an SSL listener is advertised here")))
         }
         When::SslClients => {
             let (_, value) = advertised().filter(|(_, v)| v.as_str().contains("SSL://"))?;
             let (_, auth) = node.variable("KAFKA_SSL_CLIENT_AUTH")?;
             let asks = auth.as_str().contains("required") || auth.as_str().contains("requested");
-            asks.then_some(Some((value.span(), "a listener with SSL is advertised")))
+            asks.then_some(Some((value.span(), "an SSL listener is advertised here")))
         }
         When::ControllerSsl => {
             let (_, map) = node.variable("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP")?;
             let is_secured = contains_any(map.as_str(), &["CONTROLLER:SSL", "CONTROLLER:SASL_SSL"]);
             let is_told = advertised().is_some_and(|(_, v)| v.as_str().contains("SSL://"));
             (is_secured && !is_told && roles().is_some())
-                .then_some(Some((map.span(), "the listener CONTROLLER has TLS")))
+                .then_some(Some((map.span(), "the CONTROLLER listener uses TLS")))
         }
         When::Sasl => {
             let (_, value) = advertised()?;
             // The script's pattern: SASL_, and :// anywhere after it.
             let sasl = value.as_str().split_once("SASL_").is_some_and(|(_, rest)| rest.contains("://"));
-            sasl.then_some(Some((value.span(), "a listener with SASL is advertised")))
+            sasl.then_some(Some((value.span(), "a SASL listener is advertised here")))
         }
     }
 }
@@ -162,8 +166,8 @@ fn finding(cx: &OneNode<'_>, missing: &Missing<'_>) -> Finding {
         Some(connect) => {
             let message = format!("{node} is set up for ZooKeeper, which Kafka 4 no longer supports");
             Finding::new(Code::KL603, node.anchor, message)
-                .label(format!("has {}, but not {listed}", connect.name))
-                .related_if(cx.image_of(node).map(Text::slice), "this image has Kafka 4")
+                .label(format!("sets {}, but not {listed}", connect.name))
+                .related_if(cx.image_of(node).map(Text::slice), "this image contains Kafka 4")
         }
         None => {
             let message = format!("{node} is missing {listed}, which {image} needs to start");
@@ -225,8 +229,11 @@ fn listeners<'m>(cx: &OneNode<'m>) -> Option<Assignments<'m>> {
 fn choose_mode(cx: &OneNode<'_>) -> Advice {
     let node = cx.node;
     let why = match node.versions.within(VersionSet::before((4, 0, 0))) {
-        true => "The image's script stops without the settings of KRaft mode or KAFKA_ZOOKEEPER_CONNECT.",
-        false => "The image has no default configuration, so its script stops.",
+        true => {
+            "The image's start script exits unless it gets either the KRaft settings or \
+             KAFKA_ZOOKEEPER_CONNECT."
+        }
+        false => "The image has no default configuration, so its start script exits.",
     };
     let advice = match whole_node::settings(cx, node) {
         Some(all) => {
@@ -246,39 +253,44 @@ fn choose_mode(cx: &OneNode<'_>) -> Advice {
 fn no_zookeeper(family: Family) -> String {
     let older = if family == Family::Bitnami { "bitnamilegacy/kafka:3.9.0" } else { "the tag 7.9.0" };
     format!(
-        "The container exits without the settings for KRaft. To keep ZooKeeper, use an image with Kafka 3.9, such as {older}. If the \
-         broker has data, migrate it, or it loses all topics: first read `kraftlint explain KL603`."
+        "The container exits on startup. To keep ZooKeeper, use an image with Kafka 3.9, such as {older}. \
+         To use Kafka 4, switch to KRaft mode. If the broker has data, read `kraftlint explain KL603` \
+         before switching: without a migration, it loses all topics."
     )
 }
 
 fn help(demand: &Demand) -> &'static str {
     match demand.when {
         _ if demand.variable == "KAFKA_CFG_PROCESS_ROLES" => {
-            "The image's script stops without it. Set it to the node's roles, such as controller,broker, and \
-             add KAFKA_CFG_NODE_ID, KAFKA_CFG_CONTROLLER_QUORUM_VOTERS, KAFKA_CFG_CONTROLLER_LISTENER_NAMES \
+            "Set KAFKA_CFG_PROCESS_ROLES to the node's roles, such as controller,broker. Also set \
+             KAFKA_CFG_NODE_ID, KAFKA_CFG_CONTROLLER_QUORUM_VOTERS, KAFKA_CFG_CONTROLLER_LISTENER_NAMES \
              and KAFKA_CFG_LISTENERS."
         }
         _ if demand.variable.ends_with("_NODE_ID") => {
-            "The image's script stops without it. Set it to this node's id; a controller needs the one in \
-             the voter list. A node that has data must keep the id that is in its meta.properties."
+            "Set the variable to this node's id; for a controller, use its id from the voter list. A node \
+             that has data must keep the id that is in its meta.properties."
         }
         _ if demand.variable.ends_with("_CONTROLLER_QUORUM_VOTERS") => {
-            "The image's script stops without it. Set it to the id, host and controller port of each controller, such as 1@kafka:9093."
+            "Set the variable to the id, host and controller port of each controller, such as 1@kafka:9093."
         }
         When::Ssl | When::SslClients => {
-            "The image's script sees SSL:// in KAFKA_ADVERTISED_LISTENERS and stops without these \
-             variables, even if you set Kafka's ssl.* keys yourself. Set each to the name of a file in \
-             /etc/kafka/secrets."
+            "Set each missing variable to the name of a file in /etc/kafka/secrets. The image's start \
+             script requires these variables when KAFKA_ADVERTISED_LISTENERS contains SSL://, even if you \
+             set Kafka's ssl.* settings yourself."
         }
         When::ControllerSsl => {
-            "The image's script sees that CONTROLLER has TLS and stops without these variables, even if \
-             you set Kafka's ssl.* keys yourself. Set each to the name of a file in /etc/kafka/secrets."
+            "Set each missing variable to the name of a file in /etc/kafka/secrets. The image's start \
+             script requires these variables when the CONTROLLER listener uses TLS, even if you set \
+             Kafka's ssl.* settings yourself."
         }
         When::Sasl => {
-            "The image's script sees SASL_ in KAFKA_ADVERTISED_LISTENERS and stops without KAFKA_OPTS. Set \
-             it to -Djava.security.auth.login.config=<file>, or to -Djava.awt.headless=true if the \
-             credentials come from elsewhere."
+            "Set KAFKA_OPTS to -Djava.security.auth.login.config=<file>. If the credentials are \
+             configured elsewhere, any harmless option will do, such as -Djava.awt.headless=true. The \
+             image's start script requires KAFKA_OPTS when KAFKA_ADVERTISED_LISTENERS contains SASL_."
         }
-        _ => "The image's script checks this variable before it starts Kafka, and stops without it. Set it.",
+        _ => {
+            "Set the variable. The image's start script checks for it before starting Kafka, and exits if \
+             it is missing."
+        }
     }
 }

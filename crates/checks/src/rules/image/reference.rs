@@ -50,7 +50,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
                             fix.edits.push(edit);
                         }
                     }
-                    *known = known.clone().related(text.span(), "and here").node(node);
+                    *known = known.clone().related(text.span(), "also used here").node(node);
                 }
                 None => {
                     told.insert(place, out.len());
@@ -104,7 +104,7 @@ fn with_other_containers(cx: &OneDeployment<'_>, mut finding: Finding) -> Findin
         // Without data, it can take the last release that there is.
         if let Some(other) = rename_to_legacy(image, Some(LAST_OF_BITNAMI)) {
             fix.edits.extend(other.edits);
-            finding = finding.related(image.span(), "and here");
+            finding = finding.related(image.span(), "also used here");
         }
     }
     finding.fix_if(Fix::of(fix.message, fix.edits))
@@ -138,13 +138,13 @@ fn unpinned(text: &Text, reference: &Reference<'_>) -> Option<Finding> {
         return None;
     }
     let what = match reference.tag {
-        None => format!("{text} has no version, so the newest one runs"),
-        Some("latest") => format!("{text} can be a different version at every pull"),
+        None => format!("{text} has no tag, so the latest version is used"),
+        Some("latest") => format!("{text} can change to a different version with every pull"),
         _ => return None,
     };
-    let finding = Finding::at(Code::KL607, text.slice(), what).label("no version").help(
-        "Nodes that pull at different times run different releases, and a new major release can \
-                 drop settings. Pin the tag to the version that you run now.",
+    let finding = Finding::at(Code::KL607, text.slice(), what).label("version is not pinned").help(
+        "Pin the tag to the version that you run now. Otherwise, nodes that pull at different times can \
+         run different releases, and a new major release can drop settings.",
     );
     Some(finding)
 }
@@ -155,8 +155,8 @@ const LAST_OF_BITNAMI: &str = "4.0.0";
 /// The last one there that has a ZooKeeper mode.
 const LAST_WITH_ZOOKEEPER: &str = "3.9.0";
 
-const MOVE_NODE: &str = "rename KAFKA_CFG_* to KAFKA_*, and point KAFKA_LOG_DIRS at a volume. If the node has \
-                         data, moving to that image can lose it: first read `kraftlint explain KL606`.";
+const MOVE_NODE: &str = "rename KAFKA_CFG_* to KAFKA_*, and point KAFKA_LOG_DIRS at a volume. If the node has data, read \
+     `kraftlint explain KL606` before moving to apache/kafka: you could lose data.";
 
 fn unavailable(
     cx: &Context<'_>,
@@ -176,34 +176,47 @@ fn unavailable(
     let (message, help) = match (family, reference.space, reference.name) {
         (Family::Apache, "apache", "kafka") if before([3, 7]) => (
             format!("{text} does not exist: the first apache/kafka image is 3.7.0"),
-            "Use 3.7.1 or later. For an older Kafka there are confluentinc/cp-kafka (7.6 has Kafka 3.6) and bitnamilegacy/kafka.".to_owned(),
+            "Use 3.7.1 or later. For an older Kafka version, use confluentinc/cp-kafka (7.6 contains \
+             Kafka 3.6) or bitnamilegacy/kafka."
+                .to_owned(),
         ),
         (Family::ApacheNative, "apache", "kafka-native") if before([3, 8]) => (
             format!("{text} does not exist: the first apache/kafka-native image is 3.8.0"),
-            "Use 3.8.0 or later, or apache/kafka.".to_owned(),
+            "Use 3.8.0 or later, or switch to apache/kafka.".to_owned(),
         ),
         (_, "apache", "kafka" | "kafka-native") | (_, "confluentinc", "cp-kafka" | "cp-server")
-            if numbers.len() == 2 && tag.is_some_and(|tag| tag.bytes().all(|b| b.is_ascii_digit() || b == b'.')) =>
+            if numbers.len() == 2
+                && tag.is_some_and(|tag| tag.bytes().all(|b| b.is_ascii_digit() || b == b'.')) =>
         {
             (
-                format!("{text} does not exist: the tags of this image have three numbers"),
-                format!("Docker says `manifest unknown`. Name a whole release, such as {text}.0."),
+                format!("{text} does not exist: this image's tags need a full three-part version"),
+                format!(
+                    "Use a full version, such as {text}.0. With this tag, the pull fails with `manifest \
+                 unknown`."
+                ),
             )
         }
-        (Family::Bitnami, "bitnami", "kafka") if !numbers.is_empty() || matches!(reference.tag, None | Some("latest")) => {
+        (Family::Bitnami, "bitnami", "kafka")
+            if !numbers.is_empty() || matches!(reference.tag, None | Some("latest")) =>
+        {
             let is_newer = is_newer_than_legacy(&numbers);
-            let last = tag.filter(|t| *t != "latest" && !is_newer).unwrap_or(match node.and_then(|node| node.settings.get("zookeeper.connect")) {
-                Some(_) => LAST_WITH_ZOOKEEPER,
-                None => LAST_OF_BITNAMI,
-            });
+            let last = tag.filter(|t| *t != "latest" && !is_newer).unwrap_or(
+                match node.and_then(|node| node.settings.get("zookeeper.connect")) {
+                    Some(_) => LAST_WITH_ZOOKEEPER,
+                    None => LAST_OF_BITNAMI,
+                },
+            );
             for_chart = node.and_then(|node| legacy_image(cx, node, (tag != Some(last)).then_some(last)));
             // A different release may not be able to read the node's data.
             fix = rename_to_legacy(text, node.is_none().then_some(last));
             let registry = reference.repository.strip_suffix("bitnami/kafka").unwrap_or_default();
-            let how = if node.is_some() { MOVE_NODE } else { "its tools are in /opt/kafka/bin." };
+            let how = if node.is_some() { MOVE_NODE } else { "the Kafka tools are in /opt/kafka/bin there." };
             (
                 format!("{text} can no longer be pulled: Bitnami removed its free Kafka images in 2025"),
-                format!("As a quick fix, use {registry}bitnamilegacy/kafka:{last} (it gets no more fixes). Or move to apache/kafka: {how}"),
+                format!(
+                    "As a quick fix, use {registry}bitnamilegacy/kafka:{last}, which no longer gets updates. \
+                 For a maintained image, move to apache/kafka: {how}"
+                ),
             )
         }
         _ => return None,
@@ -229,7 +242,7 @@ fn withdrawn(text: &Text) -> Option<Finding> {
     let message = format!("{text} can no longer be pulled: Bitnami removed it in 2025");
     let finding = Finding::at(Code::KL606, text.slice(), message)
         .label("the image cannot be pulled")
-        .help(format!("The old images are still available as {instead}, but get no more fixes."));
+        .help(format!("Use {instead} instead. It has the old images, but no longer gets updates."));
     (reference.is_of_docker_hub() && !reference.digest).then_some(finding)
 }
 
@@ -238,11 +251,11 @@ fn broken(text: &Text, reference: &Reference<'_>) -> Option<Finding> {
     let hit = reference.space == "apache" && reference.name == "kafka" && reference.numbers() == [3, 7, 0];
     hit.then(|| {
         let message = "apache/kafka:3.7.0 formats its storage with a wrong cluster id (KAFKA-16473)";
-        Finding::at(Code::KL613, text.slice(), message).label("use 3.7.1 or later").help(
-            "It stores Some(ID) instead of ID, so later releases refuse that storage with \"Invalid cluster.id\". \
-             Use 3.7.1 or later. If the storage is already formatted, also set \
-             CLUSTER_ID to the exact cluster.id from meta.properties, including the `Some(` and `)` around \
-             it.",
+        Finding::at(Code::KL613, text.slice(), message).label("this release has the bug").help(
+            "Use 3.7.1 or later. 3.7.0 stores the cluster id as `Some(ID)` instead of `ID`, so later \
+             releases reject its data with \"Invalid cluster.id\". If the storage is already formatted, \
+             also set CLUSTER_ID to the exact cluster.id from meta.properties, including the `Some(` and \
+             `)` around it.",
         )
     })
 }

@@ -14,10 +14,10 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         let image = image_facts(node).title;
         let message = format!("{image} does not start when {variable} is set");
         let mut finding = Finding::new(Code::KL612, name.span(), message)
-            .label("refused by the image's script")
+            .label("rejected by the image's start script")
             .help(format!(
-                "The script stops with \"{called} is deprecated. Please use KAFKA_ADVERTISED_LISTENERS \
-                 instead.\" Remove {variable}, or rename it if your own script reads it."
+                "Remove {variable}, or rename it if your own script reads it. The start script exits with \
+                 \"{called} is deprecated. Please use KAFKA_ADVERTISED_LISTENERS instead.\""
             ))
             .key(*called);
         // The value may be empty.

@@ -79,7 +79,7 @@ fn near_own(cx: &OneNode<'_>, variable: &Variable) -> Option<Finding> {
         format!("the Bitnami image reads {right}, not {name}"),
     )
     .label(format!("should be {right}"))
-    .help("The image silently ignores this variable, and uses its default instead. Correct the name.")
+    .help("Correct the name. The image silently ignores this variable and uses its default instead.")
     .key(name);
     let edits = Vec::from_iter(variable.name.edit(0..name.len(), right));
     Some(if edits.is_empty() {
@@ -177,21 +177,24 @@ fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Finding> {
     let what = match more.len() {
         0 => format!("{image} reads {}, not {name}", first.right),
         n => {
-            let how = if is_misspelt { "spelt like this" } else { "with the wrong prefix" };
-            format!("{image} reads {}, not {name} (and {n} more {how})", first.right)
+            let how = if is_misspelt { "misspelt in the same way" } else { "with the wrong prefix" };
+            format!("{image} reads {}, not {name} (and {} {how})", first.right, count(n, "more variable"))
         }
     };
     let message = if needed.is_empty() {
         what
     } else {
-        format!("{what}; without {} the node does not start", join_names(needed))
+        format!("{what}; without {}, the node cannot start", join_names(needed))
     };
     let mut finding = Finding::at(Code::KL601, first.name.slice(), message)
         .label(format!("should be {}", first.right))
         .help(if is_property(name) {
-            "The image silently ignores a variable that is named like a property. Rename it.".to_owned()
+            "Rename the variable. The image silently ignores variables that are named like Kafka properties."
+                .to_owned()
         } else if is_misspelt {
-            "The image only reads variables in capitals and with underscores, and silently ignores all others. Correct the name.".to_owned()
+            "Correct the name. The image only reads variables in upper case with underscores, and \
+             silently ignores all others."
+                .to_owned()
         } else {
             help(image_facts(node))
         });
@@ -208,7 +211,7 @@ fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Finding> {
         finding = finding.key(lost.key.as_str());
     }
     for lost in more.iter().take(6) {
-        finding = finding.related(lost.name.span(), "not used either");
+        finding = finding.related(lost.name.span(), "also ignored");
     }
     for lost in lost.iter().take(6) {
         finding = finding.related_if(
@@ -230,7 +233,7 @@ fn with_fix(finding: Finding, lost: &[Lost<'_>]) -> Finding {
         Some(edits) => {
             let message = match lost {
                 [one] => format!("rename it to {}", one.right),
-                all => format!("rename all {}", all.len()),
+                all => format!("rename all {} variables", all.len()),
             };
             finding.fix(Fix { safety: Safety::Unsafe, message, edits })
         }
@@ -239,16 +242,19 @@ fn with_fix(finding: Finding, lost: &[Lost<'_>]) -> Finding {
 }
 
 fn help(image: &Facts) -> String {
-    const OF_BITNAMI: &str = "Without CFG_, the Bitnami image only knows a fixed list of variables, and \
-        silently ignores the rest. Change the prefix to KAFKA_CFG_.";
-    const USUAL: &str = "KAFKA_CFG_ is Bitnami's prefix, so Kafka silently ignores the setting in this \
-        image. Remove CFG_ from the name.";
+    const OF_BITNAMI: &str = "Change the prefix to KAFKA_CFG_. The Bitnami image only accepts a fixed list of variables \
+         without CFG_, and silently ignores the rest.";
+    const USUAL: &str = "Remove CFG_ from the name. The KAFKA_CFG_ prefix only works in Bitnami's image; here, the \
+         setting is silently ignored.";
 
     match image.prefix {
         Some("KAFKA_") | None => USUAL.to_owned(),
         Some("KAFKA_CFG_") if image.family == Family::Bitnami => OF_BITNAMI.to_owned(),
         Some(prefix) => {
-            format!("This image only turns {prefix}… into settings. Change the prefix to {prefix}.")
+            format!(
+                "Change the prefix to {prefix}. This image only turns variables with that prefix into \
+                 settings."
+            )
         }
     }
 }

@@ -51,5 +51,5 @@ pub(super) fn rename(owner: &Owner<'_>, setting: &Setting, key: &str) -> Option<
 
 /// For an unknown key that `edit` corrects.
 pub(super) fn help_to_rename(edit: &Edit) -> String {
-    format!("Kafka silently ignores unknown keys. Rename it to {}, or remove it.", edit.replacement)
+    format!("Rename it to {}, or remove it. Kafka silently ignores unknown keys.", edit.replacement)
 }

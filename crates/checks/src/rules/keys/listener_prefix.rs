@@ -42,8 +42,8 @@ fn letter_case(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     let head = key.len().checked_sub(own.len())?;
     let right = format!("{}{own}", key.get(..head)?.to_ascii_lowercase());
     let message = format!("{} is never read: Kafka looks for the {what} in lower case", shown(setting));
-    let mut finding = at(Code::KL510, setting, message).label("has capitals in its prefix").help(
-        "Keys are case-sensitive, so the listener uses the settings for all listeners instead. Write the \
+    let mut finding = at(Code::KL510, setting, message).label("the prefix has upper-case letters").help(
+        "Keys are case-sensitive, so the listener falls back to the setting without a prefix. Write the \
          prefix in lower case.",
     );
     if let Some(edit) = rename(owner, setting, &right) {
@@ -129,9 +129,9 @@ fn misspelt(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     };
     let right = format!("{}{near}", key.strip_suffix(own)?);
     let message = format!("Kafka has no setting {}; did you mean {right}?", shown(setting));
-    let mut finding = at(Code::KL501, setting, message).label("unknown key").help(
-        "Kafka silently ignores unknown keys, so the setting has no effect. Correct its name, or remove it.",
-    );
+    let mut finding = at(Code::KL501, setting, message)
+        .label("unknown key")
+        .help("Correct the name, or remove the setting. Kafka silently ignores unknown keys.");
     if let Some(edit) = rename(owner, setting, &right) {
         finding = finding.help(help_to_rename(&edit));
         let safety = if only_case { Safety::Safe } else { Safety::Unsafe };

@@ -24,7 +24,7 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     let advice = match (kind, owner.what) {
         ("topic", "server") => match owner.node.zip(catalog::broker_default(key)) {
             Some((node, broker)) => {
-                format!("For a default for all topics, set {} here.", spelled(node, broker))
+                format!("To set a default for all topics, set {} here.", spelled(node, broker))
             }
             None => format!("Remove {name} here."),
         },

@@ -67,8 +67,8 @@ fn not_upgraded_yet(warning: &Finding, node: &Node, controller: &Node, release: 
         .node(controller);
     hint.lower(
         Severity::Info,
-        "This is only a hint because the cluster was already in the earlier files, and its disks keep their \
-         metadata version. Upgrade all nodes before you finalize the upgrade.",
+        "This is only a hint because the cluster already existed before this change, and its disks keep \
+         their metadata version. Upgrade all nodes before you finalize the upgrade.",
     );
     (hint.cluster, hint.related) = (warning.cluster, warning.related.clone());
     hint

@@ -70,7 +70,7 @@ fn finding(cx: &OneCluster<'_>, lost: &[Lost<'_>], kept: Option<&Node>) -> Optio
     let who = if lost.len() == cx.cluster.nodes.len() { "The whole cluster" } else { "Such a node" };
     let mut finding = Finding::new(Code::KL611, first.node.anchor, message)
         .label(format!("data in {}", dir.path))
-        .related_if(dir.set, "the data goes here")
+        .related_if(dir.set, "the data is written here")
         .help(format!("{who} then starts empty."))
         .advise(Advice::keep_disk(first.node, &first.dirs, None))
         .precaution(terms.precaution)

@@ -18,8 +18,8 @@ static VALUES: [Harmful; 8] = [
         severity: Severity::Warning,
         effect: Effect::Misbehaves,
         harm: Damage::Like(Harm::None),
-        help: "The unit is milliseconds, so nearly each write starts a new segment, until the broker runs out of open files. For an hour, \
-               write 3600000.",
+        help: "The unit is milliseconds, so nearly every write starts a new segment, until the broker runs \
+             out of open files. For an hour, use 3600000.",
     },
     Harmful {
         key: "message.max.bytes",
@@ -28,7 +28,8 @@ static VALUES: [Harmful; 8] = [
         severity: Severity::Error,
         effect: Effect::Misbehaves,
         harm: Damage::Unusable("no message fits into message.max.bytes"),
-        help: "The unit is bytes, and even an empty message is larger, so every write fails (RecordTooLargeException). For 10 MiB, write 10485760.",
+        help: "The unit is bytes, and even an empty message is larger, so every write fails \
+             (RecordTooLargeException). For 10 MiB, use 10485760.",
     },
     Harmful {
         key: "default.replication.factor",
@@ -47,7 +48,8 @@ static VALUES: [Harmful; 8] = [
         severity: Severity::Error,
         effect: Effect::Misbehaves,
         harm: Damage::Like(Harm::None),
-        help: "The broker never copies messages from the leaders, so none of its replicas gets in sync. Remove the setting.",
+        help: "The broker never replicates messages from the leaders, so none of its replicas gets in sync. \
+             Remove the setting.",
     },
     Harmful {
         key: "log.cleaner.enable",
@@ -55,8 +57,8 @@ static VALUES: [Harmful; 8] = [
         severity: Severity::Warning,
         effect: Effect::Misbehaves,
         harm: Damage::Like(Harm::None),
-        help: "Compacted topics grow without limit, including __consumer_offsets, which the broker reads at \
-            each start. Remove the setting.",
+        help: "Compacted topics grow without limit, including __consumer_offsets, which the broker reads on \
+             startup. Remove the setting.",
     },
     Harmful {
         key: "log.cleanup.policy",
@@ -74,8 +76,8 @@ static VALUES: [Harmful; 8] = [
         severity: Severity::Warning,
         effect: Effect::Misbehaves,
         harm: Damage::Like(Harm::None),
-        help: "A consumer group that stops for longer loses its position, and then skips messages or reads all of them again. The default is \
-               10080, a week.",
+        help: "A consumer group that stops for longer loses its committed offsets, and then skips messages \
+             or reads all of them again. The default is 10080, a week.",
     },
     Harmful {
         key: "max.connections.per.ip",
@@ -87,7 +89,8 @@ static VALUES: [Harmful; 8] = [
         severity: Severity::Error,
         effect: Effect::CannotJoin,
         harm: Damage::Like(Harm::Unclear),
-        help: "A combined node opens several connections to its own controller, so it never registers and stops. Allow at least 100.",
+        help: "A combined node opens several connections to its own controller, so it fails to register and \
+             exits. Allow at least 100.",
     },
 ];
 

@@ -46,8 +46,9 @@ fn controller_without(cx: &OneCluster<'_>, broker: &Node, setting: &Setting) -> 
         finding
             .related_value(setting.place(), "on")
             .help(format!(
-                "The controllers check the settings of topics, and refuse remote.storage.enable=true while this is off. Set {ENABLE}=true on \
-                 the controllers too; they need none of the other settings for tiered storage."
+                "The controllers check the settings of topics, and reject remote.storage.enable=true \
+                 while this is off. Set {ENABLE}=true on the controllers too; they need none of the other \
+                 settings for tiered storage."
             ))
             .node(node)
             .node(broker)
@@ -63,8 +64,8 @@ fn no_manager(node: &Node, setting: &Setting) -> Option<Finding> {
     let finding = Finding::at(Code::KL322, setting.place(), message)
         .label("needs a storage manager")
         .help(format!(
-            "Kafka has no storage of its own for this and stops with a NullPointerException. Install a plugin, and set {MANAGER} and \
-             remote.log.storage.manager.class.path; or remove {ENABLE}."
+            "Kafka has no built-in storage manager, and exits with a NullPointerException. Install a \
+             plugin, and set {MANAGER} and remote.log.storage.manager.class.path; or remove {ENABLE}."
         ))
         .keys([MANAGER, ENABLE]);
     refuses(node, finding)
@@ -121,7 +122,7 @@ fn local_retention(node: &Node, (local, total): (&str, &str)) -> Option<Finding>
     if kept == -2 || limit < 0 || (0..=limit).contains(&kept) {
         return None;
     }
-    let message = format!("{local} of {node} is {kept}, which is more than everything that is kept: {limit}");
+    let message = format!("{local} of {node} is {kept}, which exceeds the total retention of {limit}");
     let finding = Finding::at(Code::KL404, setting.place(), message)
         .label("more than the total")
         .related_if(by, "the total");

@@ -7,8 +7,8 @@ use model::storage::dirs::dirs;
 use model::storage::mounts::is_at_or_below;
 use model::storage::volumes::volume_at;
 
-const HELP: &str = "Kafka cannot delete or rename open files here, so the broker gives up the whole \
-    directory. Use a local disk.";
+const HELP: &str = "Kafka cannot delete or rename open files here, so the broker takes the whole directory offline. Use \
+     a local disk.";
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         out.push(
             Finding::at(Code::KL309, kind.slice(), format!("{} keeps its data on {shown}", node.title()))
                 .label("a network file system")
-                .related_text(volume.target, "Kafka's data goes here")
+                .related_text(volume.target, "Kafka's data is written here")
                 .help(HELP)
                 .key("log.dirs"),
         );
@@ -47,7 +47,8 @@ pub(crate) fn on_machines(cx: &WholeRun<'_>, out: &mut Sink) {
             |(span, target, shown)| {
                 let dir = dirs.iter().find(|d| is_at_or_below(d.path, target))?;
                 let message = format!("{} keeps its data on {shown}", node.title());
-                let finding = Finding::new(Code::KL309, dir.set?, message).label("Kafka's data goes here");
+                let finding =
+                    Finding::new(Code::KL309, dir.set?, message).label("Kafka's data is written here");
                 Some(finding.related(*span, "mounts the network file system").help(HELP).key("log.dirs"))
             },
         );

@@ -27,8 +27,8 @@ fn several(node: &Node) -> Option<Finding> {
         let message =
             format!("{node} has {count} log directories, but metadata version {text} supports only one");
         let old = finding(message).related_text(level, "supports one directory").help(format!(
-            "kafka-storage refuses to format them (3.7.1 to 3.8.1), or the broker reports an error at every start, and does not handle a \
-             failed disk. Remove {key}, or use a single directory."
+            "kafka-storage refuses to format them (3.7.1 to 3.8.1), or the broker reports an error on \
+             every startup, and does not handle a failed disk. Remove {key}, or use a single directory."
         ));
         // `KafkaConfig.validateWithMetadataVersion`, which the tool has called since 3.7.1 and no longer calls since 3.9. For a
         // version on the command line, KL505 reports it.

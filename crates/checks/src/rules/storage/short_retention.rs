@@ -48,7 +48,9 @@ fn between_checks(node: &Node, setting: &Setting) -> Option<Finding> {
         let message = format!("{KEY} is {ms}, but Kafka only looks for old messages every {interval} ms");
         Finding::at(Code::KL320, setting.place(), message)
             .label("shorter than the time between two checks")
-            .help(format!("Messages stay longer than this says. Set {INTERVAL} to {ms} or less."))
+            .help(format!(
+                "Messages are kept longer than this value suggests. Set {INTERVAL} to {ms} or less."
+            ))
             .severity(Severity::Info)
             .node(node)
             .key(KEY)
@@ -71,7 +73,7 @@ fn finding(name: &str, ms: i64, days: Option<i64>, place: Slice<'_>) -> Finding 
         Some(days) => {
             let unit = if days == 1 { "day" } else { "days" };
             format!(
-                "Kafka deletes older messages. The value is in milliseconds; for {days} {unit}, write {}.",
+                "Kafka deletes older messages. The value is in milliseconds; for {days} {unit}, use {}.",
                 days * DAY * SECOND
             )
         }

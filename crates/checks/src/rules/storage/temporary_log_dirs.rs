@@ -17,7 +17,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(dir) = dirs.first() else { return };
 
     let (place, label) = match dir.set.or(node.sample) {
-        Some(place) => (place, "a temporary folder"),
+        Some(place) => (place, "a temporary directory"),
         None => (node.anchor, "log.dirs is not set; this is the default"),
     };
     let finding = Finding::new(
@@ -28,8 +28,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     .label(label)
     .severity(severity(cx))
     .help(
-        "Many systems empty /tmp at a restart or after some days, and the node then loses its data and \
-             its identity.",
+        "Many systems clear /tmp on reboot or after a few days, and the node then loses its data and its \
+         identity.",
     )
     .advise(Advice::keep_disk(node, &dirs, None))
     .key("log.dirs");

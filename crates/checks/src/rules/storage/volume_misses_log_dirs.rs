@@ -32,23 +32,23 @@ fn misses(cx: &OneNode<'_>, process: &Process) -> Option<Finding> {
              {own}",
             mount.target
         );
-        (mount, message, "Kafka's data does not go here")
+        (mount, message, "Kafka's data is not stored in this volume")
     } else {
         let mount = unused(cx, process)?;
         let message =
             format!("{node} writes its data to {}, not to the volume at {}", dir.path, mount.target);
-        (mount, message, "Kafka writes nothing here")
+        (mount, message, "Kafka stores no data in this volume")
     };
 
     let terms = terms(cx, node);
     let finding = Finding::at(Code::KL304, mount.target.slice(), message)
         .label(label)
-        .help(format!("{} loses the data, and this volume stays empty.", capitalized(terms.loss)))
+        .help(format!("{} discards the data, because it is not in this volume.", capitalized(terms.loss)))
         .advise(Advice::keep_disk(node, &lost, Some(mount)))
         .precaution(terms.precaution)
         .key("log.dirs");
     Some(match dir.set {
-        Some(span) => finding.related(span, "the data goes here"),
+        Some(span) => finding.related(span, "the data is written here"),
         None => finding.related(node.anchor, format!("log.dirs is not set; the default is {}", dir.path)),
     })
 }
@@ -78,12 +78,17 @@ fn drive(cx: &OneNode<'_>, node: &Node, process: &Process) -> Option<Finding> {
         (letter.len() == 1 && path.starts_with('/') && is_declared).then(|| letter.to_owned())
     };
     let (mount, letter) = process.mounts.iter().find_map(|m| Some((m, letter(m)?)))?;
-    let message =
-        format!("{node} does not use the volume {letter}, because Compose takes {letter}: for a drive");
+    let message = format!(
+        "{node} does not use the volume {letter}, because Compose treats {letter}: as a Windows drive \
+             letter"
+    );
     let finding = Finding::at(Code::KL304, mount.target.slice(), message)
-            .label("an unnamed volume at a strange path")
-            .help("The data stays in the container and is lost with it. Give the volume a name of at least two letters.")
-            .key("log.dirs");
+        .label("treated as the path of an anonymous volume")
+        .help(
+            "Give the volume a name of at least two letters. Otherwise, the data stays in the \
+                 container and is lost when the container is removed.",
+        )
+        .key("log.dirs");
     Some(finding)
 }
 

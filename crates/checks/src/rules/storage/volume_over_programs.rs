@@ -26,19 +26,21 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         let is_filled = volume_at(cx.model, node, target).is_some_and(|volume| volume.starts_as_image);
         let (message, label, help) = match &mount.source {
             MountSource::Volume(_) if !is_filled => (
-                format!("a new volume hides the programs of {node} at {target}"),
-                "the image has its programs here",
+                format!("a new volume hides the Kafka installation of {node} at {target}"),
+                "Kafka is installed here in the image",
                 "The container does not start, unless something has copied Kafka there.",
             ),
             MountSource::Volume(_) => (
-                format!("the volume at {target} keeps the Kafka of the first image that {node} ran"),
-                "the image has its programs here",
+                format!(
+                    "the volume at {target} keeps the Kafka version from the first image that {node} ran"
+                ),
+                "Kafka is installed here in the image",
                 "Docker fills the volume only once, so the old Kafka still runs after an upgrade of the \
                  image.",
             ),
             MountSource::Bind(_, Some(source)) if cx.model.paths.new_folders.contains(source) => (
-                format!("an empty host folder hides the programs of {node} at {target}"),
-                "the image has its programs here",
+                format!("an empty host folder hides the Kafka installation of {node} at {target}"),
+                "Kafka is installed here in the image",
                 "The container does not start, because its start script is not there.",
             ),
             _ => continue,

@@ -91,7 +91,8 @@ pub(super) fn faults(
 ) -> Vec<Fault> {
     const OWN: &str = "The directory was formatted for another node or cluster. Point the node at its own directory, or correct the \
                        command. If the id on the disk is the wrong one, follow `kraftlint explain KL975`.";
-    const IGNORE: &str = "Format once and keep the directory. To run the command on every start, add --ignore-formatted, which skips formatted directories.";
+    const IGNORE: &str = "Format once and keep the directory. To run the command on every startup, add --ignore-formatted, \
+         which skips formatted directories.";
     let formatted = || directories.iter().enumerate().filter_map(|(i, d)| Some((i, d.meta.as_ref()?)));
     let already = |at: usize, path: &str| {
         let message = format!("the log directory {path} is already formatted");

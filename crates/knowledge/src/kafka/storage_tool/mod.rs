@@ -208,7 +208,7 @@ fn dashed_id(words: &[Word], flag: &Text, misuse: Misuse) -> Option<Fault> {
         return None;
     }
 
-    let message = format!("the cluster id {id} begins with a dash, so the tool takes it for another option");
+    let message = format!("the cluster id {id} begins with a dash, so the tool treats it as another option");
     let help = match flag.as_str() {
         "-t" => "Replace `-t ` with `--cluster-id=`, so that the id follows the equals sign directly.",
         _ => "Replace the space between the option and the id with an equals sign.",
@@ -250,7 +250,7 @@ fn misused(word: &Text, misuse: Misuse, release: Release) -> Fault {
         Misuse::NoFile => {
             format!("`{short}` starts with @, so the tool reads it as the name of a file with more options")
         }
-        Misuse::Stray => "this word is neither an option nor the value of one".to_owned(),
+        Misuse::Stray => "this argument is neither an option nor the value of one".to_owned(),
     };
     Fault::new(Kind::CommandLine, slice, message, HELP)
 }

@@ -91,7 +91,7 @@ impl Uncertainty {
 
     /// Notes a line whose key is not wholly known. It may override the keys of `earlier` lines.
     pub fn add_open_line<'k>(&mut self, key: &Text, earlier: impl Iterator<Item = &'k str>) {
-        let gap = Gap { span: key.span(), why: "this line may stand for other settings".to_owned() };
+        let gap = Gap { span: key.span(), why: "this line may expand to other settings".to_owned() };
         let overridden = earlier.filter(|other| fits(key.as_str(), other)).map(str::to_owned);
         self.add(&Change::Lines(overridden.collect()), &gap, "", &mut 0);
     }

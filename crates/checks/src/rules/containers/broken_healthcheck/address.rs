@@ -53,21 +53,22 @@ pub(super) fn from_outside(cx: &Context<'_>, checked: &Checked<'_>, port: &Text)
 
     let route = on_port(node, number);
     if let Route::NoListener(_) = route {
-        let message = format!("{checked} connects to port {number}, but no listener has this port");
+        let message = format!("{checked} connects to port {number}, but no listener uses this port");
         let finding = Finding::at(Code::KL609, port.slice(), message)
             .label("nothing listens here")
-            .related_value(node.listeners()?.0.place(), "its listeners");
+            .related_value(node.listeners()?.0.place(), "the configured listeners");
         return Some(finding.help(checked.consequence()).advise(checked.open_port(None)));
     }
 
     let listener = route.answer()?.listener;
     let (name, host) = (listener.name, listener.host().filter(|host| address::is_loopback(host))?);
-    let message = format!("{checked} connects to port {number}, but {name} only listens on {host}");
+    let message =
+        format!("{checked} connects to port {number}, but the {name} listener is only bound to {host}");
     let finding = Finding::at(Code::KL609, port.slice(), message)
         .label("the connection comes from outside the container")
         .related_value(listener.entry, format!("bound to {host} only"))
         .help(checked.consequence())
-        .advise(format!("Leave out the host in `listeners`: {name}://:{number}."));
+        .advise(format!("Remove the host from `listeners`: {name}://:{number}."));
     Some(finding)
 }
 
@@ -91,14 +92,17 @@ fn closed_port(checked: &Checked<'_>, command: &Command, asked: &Asked<'_>) -> O
     }
 
     let why = match (port, published) {
-        (ZOOKEEPER, _) => "That was the port of ZooKeeper.",
-        (_, Some(_)) => "Health checks run inside the container, where published ports do not exist.",
+        (ZOOKEEPER, _) => "That is ZooKeeper's port, not Kafka's.",
+        (_, Some(_)) => {
+            "Health checks run inside the container, where ports published on the host do not apply."
+        }
         (_, None) => checked.consequence(),
     };
-    let message = format!("{checked} uses port {port}, but no listener in its container has this port");
+    let message =
+        format!("{checked} connects to port {port}, but no listener in its container uses this port");
     let finding = Finding::at(Code::KL609, asked.place, message)
-        .label("no listener has this port")
-        .related_value(node.listeners()?.0.place(), "its listeners")
+        .label("no listener uses this port")
+        .related_value(node.listeners()?.0.place(), "the configured listeners")
         .related_if(published.map(|entry| &entry.text), format!("{port} is only the port on the host"))
         .help(why)
         .advise("Use the port of one of the listeners.");
@@ -114,10 +118,13 @@ fn sent_to_host(
     let [asked] = asked else { return None };
     let own = only_on_host(cx, checked.node, command, asked)?;
 
-    let message = format!("{checked} is sent on to port {}, which only the host has", own.port_text);
+    let message = format!(
+        "{checked} connects to a listener that advertises port {}, which is only open on the host",
+        own.port_text
+    );
     let finding = Finding::at(Code::KL609, asked.place, message)
-        .label("the listener for programs on the host")
-        .related_value(own.entry, "nothing listens here in the container")
+        .label("this listener is for clients on the host")
+        .related_value(own.entry, "not reachable from inside the container")
         .help(checked.consequence_of("The tool times out"))
         .advise("Connect to the listener that other containers use.");
     Some(finding)
@@ -162,15 +169,15 @@ fn controller(checked: &Checked<'_>, command: &Command, asked: &Asked<'_>) -> Op
     let advice = if node.versions.within(VersionSet::since((3, 7, 0))) {
         let path = command.words.first()?.text.as_str().replace(tool, "kafka-metadata-quorum");
         let right = format!("{path} --bootstrap-controller {}:{port} describe --status", asked.host);
-        format!("Write {right}, or connect to a listener for clients.").into()
+        format!("Use `{right}` instead, or connect to a client listener.").into()
     } else {
         checked.open_port(Some(port))
     };
     let message = format!("{checked} connects to the controller at port {port} as if it were a broker");
     let finding = Finding::at(Code::KL609, asked.place, message)
-        .label("the listener for controllers")
+        .label("this is the controller listener")
         .related_if(node.settings.get("controller.listener.names"), "makes it a controller listener")
-        .help(checked.consequence_of(&format!("A controller does not answer {tool}")))
+        .help(checked.consequence_of(&format!("Controllers do not support {tool}")))
         .advise(advice);
     Some(finding)
 }
@@ -189,9 +196,11 @@ fn unknown_host(cx: &Context<'_>, checked: &Checked<'_>, asked: &[Asked<'_>]) ->
     let Asked { place, host, port } = *asked.first()?;
     let message = format!("{checked} connects to {host}, but no container has that name");
     let finding = Finding::at(Code::KL609, place, message)
-        .label("nobody answers there")
+        .label("unknown host name")
         .help(checked.consequence())
-        .advise(format!("The command runs inside the container, so it can connect to localhost:{port}."));
+        .advise(format!(
+            "Connect to localhost:{port} instead, because the command runs inside the container."
+        ));
     Some(finding)
 }
 
@@ -214,12 +223,12 @@ fn other_container(cx: &Context<'_>, checked: &Checked<'_>, asked: &[Asked<'_>])
 
     let first = node.broker_listeners()?.first()?.port()?;
     let own = if on_port(node, port).answer().is_some() { port } else { first };
-    let message = format!("{checked} connects to {host}, which has no Kafka listener at port {port}");
+    let message = format!("{checked} connects to {host}, which has no Kafka listener on port {port}");
     let finding = Finding::at(Code::KL609, place, message)
-        .label("another container")
+        .label("this is a different container")
         .related_text(&other.name, "this one")
         .help(checked.consequence())
-        .advise(format!("Connect to the node itself, at its port {own}."));
+        .advise(format!("Connect to the node itself, on port {own}."));
     Some(finding)
 }
 
@@ -251,13 +260,14 @@ pub(super) fn http(checked: &Checked<'_>, place: &Text, port: u16) -> Option<Fin
 
 fn other_address(checked: &Checked<'_>, asked: &Asked<'_>, Answer { listener, .. }: Answer<'_>) -> Finding {
     let (host, port, name, bound) = (asked.host, asked.port, listener.name, listener.host.as_str());
-    let message = format!("{checked} connects to {host}:{port}, but {name} only listens on {bound}");
+    let message =
+        format!("{checked} connects to {host}:{port}, but the {name} listener is only bound to {bound}");
     Finding::at(Code::KL609, asked.place, message)
-        .label("refuses the connection")
+        .label("the connection is refused")
         .related_value(listener.entry, format!("bound to {bound} only"))
         .help(checked.consequence())
         .advise(format!(
-            "Connect to {bound}:{port} in the check, or leave out the host in `listeners` \
+            "Connect to {bound}:{port} in the check, or remove the host from `listeners` \
              ({name}://:{port}) to listen on all addresses."
         ))
 }
@@ -280,8 +290,8 @@ pub(super) fn not_on_loopback(checked: &Checked<'_>, test: &Words) -> Option<Fin
     let message =
         format!("{checked} connects to localhost, but Kafka only listens on the container's own address");
     let finding = Finding::at(Code::KL609, word.slice(), message)
-        .label("refuses the connection")
-        .help(format!("This is the default of {}.", image.title))
+        .label("the connection is refused")
+        .help(format!("{} does not listen on localhost by default.", image.title))
         .advise(checked.open_port(None));
     Some(finding)
 }

@@ -23,14 +23,15 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         let Some(other) = other.filter(|o| o.name.span() != process.name.span()) else { continue };
         let name = process.name.as_str();
         let message = format!(
-            "the health check of {name} connects to {host} for the REST API of Connect, but that is another container"
+            "the health check of {name} connects to {host} for the Connect REST API, but that is a \
+             different container"
         );
         let finding = Finding::at(Code::KL609, host.slice(), message)
             .label("not this container")
-            .related_text(&other.name, "this one")
+            .related_text(&other.name, "this container is being checked")
             .help(format!(
-                "The image's own health check connects to this name, so {name} never becomes healthy. Set it \
-                 to {name}."
+                "The image's own health check connects to this name, so {name} never becomes healthy. \
+                 Change the value to {name}."
             ));
         out.push(finding.key("healthcheck"));
     }
@@ -46,10 +47,13 @@ fn without_port(cx: &OneDeployment<'_>, at: ProcessRef, process: &Process, host:
     let (_, condition) = waiting(cx, at).into_iter().next()?;
     let message = format!("the health check of {name} connects to port 80, because {PORT} is not set");
     let finding = Finding::at(Code::KL609, host.slice(), message)
-            .label("used without a port")
-            .related_text(condition, "never met")
-            .help(format!("The image's own health check never succeeds, although the worker runs. Set {PORT} to the port of the worker, usually 8083."))
-            .key(PORT);
+        .label("used without a port")
+        .related_text(condition, "this condition is never met")
+        .help(format!(
+            "The image's own health check never succeeds, although the worker is up. Set {PORT} to \
+                 the worker's REST port, usually 8083."
+        ))
+        .key(PORT);
     Some(finding)
 }
 
@@ -66,11 +70,14 @@ fn with_tls(cx: &OneDeployment<'_>, at: ProcessRef, process: &Process) -> Option
     }
     let message = format!("the health check of {process} uses https, but its REST API has no TLS");
     let finding = Finding::at(Code::KL609, value.slice(), message)
-        .label("the image's own check takes this as the scheme")
-        .help(format!("The container never becomes healthy, although the worker runs. Remove {NAME}: https is Kafka's default."))
+        .label("the image's own check uses this as the URL scheme")
+        .help(format!(
+            "The container never becomes healthy, although the worker is up. Remove {NAME}: https is \
+             Kafka's default."
+        ))
         .key(NAME);
     Some(match waiting(cx, at).into_iter().next() {
-        Some((_, condition)) => finding.related_text(condition, "never met"),
+        Some((_, condition)) => finding.related_text(condition, "this condition is never met"),
         None => finding.severity(Severity::Info),
     })
 }

@@ -25,7 +25,7 @@ pub(super) fn fault(title: &dyn Display, check: &HealthCheck<'_>) -> Option<Find
     };
     Some(
         finding
-            .help("No shell runs this command, so each item is one argument.")
+            .help("No shell runs this command, so each list item is passed as one literal argument.")
             .advise(terms(check.kind).use_shell),
     )
 }
@@ -46,8 +46,10 @@ fn whole_line(title: &dyn Display, line: &Text) -> Option<Finding> {
     if !line.known()?.trim().contains(' ') {
         return None;
     }
-    let message = format!("{title} has its whole command in one word, so no such program is found");
-    Some(Finding::at(Code::KL609, line.slice(), message).label("taken as the name of a program"))
+    let message = format!(
+        "{title} passes its whole command line as the executable's name, so the command is not found"
+    );
+    Some(Finding::at(Code::KL609, line.slice(), message).label("treated as the name of an executable"))
 }
 
 /// `["CMD", "nc", "-z", "localhost", "9092", "||", "exit", "1"]`. Kafka's tools ignore such words, these
@@ -66,15 +68,15 @@ fn shell_words(title: &dyn Display, program: &Text, arguments: &[Text]) -> Optio
 fn first_word(title: &dyn Display, command: &Text, next: &Text) -> Option<Finding> {
     let word = command.known().filter(|word| !word.trim().contains(' '))?;
     let then = if word.contains('=') {
-        "the check always succeeds, whatever Kafka does."
+        "the check always succeeds, even if Kafka is down."
     } else {
         "this does not check Kafka."
     };
 
-    let message = format!("{title} only runs `{word}`, without what follows");
+    let message = format!("{title} only runs `{word}`, and ignores the arguments after it");
     let finding = Finding::at(Code::KL609, command.slice(), message)
-        .label("the whole command")
-        .related_text(next, "not a part of the command")
+        .label("only this is run")
+        .related_text(next, "not part of the command")
         .help(format!("CMD-SHELL only runs its first string, so {then}"))
         .advise("Write the whole command as one string.");
     Some(finding)
@@ -91,10 +93,10 @@ pub(super) fn dev_tcp(checked: &Checked<'_>, test: &Words, contents: &Contents) 
         return None;
     }
 
-    let message = format!("{checked} uses /dev/tcp, which /bin/sh does not have in its image");
+    let message = format!("{checked} uses /dev/tcp, which /bin/sh in its image does not support");
     let finding = Finding::at(Code::KL609, word.slice(), message)
-        .label("only bash has /dev/tcp")
-        .help("The shell looks for a file of this name, so the result says nothing about Kafka.")
+        .label("/dev/tcp needs bash")
+        .help("The shell treats it as an ordinary file, so the result says nothing about Kafka.")
         .advise(checked.open_port(None));
     Some(finding)
 }

@@ -49,11 +49,11 @@ pub(super) fn port(checked: &Checked<'_>, test: &Words, command: &Command) -> Op
     let Taken { name, value, what, stops } =
         taken(checked.node, |name| !test.words.iter().any(|w| w.as_str().contains(name)))?;
     let word = &command.words.first()?.text;
-    let message = format!("{checked} tries to open {what} that Kafka already uses");
+    let message = format!("{checked} tries to open {what}, which Kafka already uses");
     let finding = Finding::at(Code::KL609, word.slice(), message)
         .label(format!("inherits {name}"))
         .related_text(&value, "used by Kafka and by each tool")
-        .help(checked.consequence_of(&format!("The tool stops with {stops}")))
+        .help(checked.consequence_of(&format!("The tool exits with {stops}")))
         .advise(with_variable(checked, format!("{name}="), word));
     Some(finding)
 }
@@ -78,15 +78,15 @@ pub(super) fn heap(
     }
     let word = &command.words.first()?.text;
     let message = format!(
-        "{checked} starts a second JVM with a heap of {}, for which the memory limit has no room",
+        "{checked} starts a second JVM with a heap of {}, which does not fit within the memory limit",
         heap_size::shown(heap)
     );
     let finding = Finding::at(Code::KL609, word.slice(), message)
         .label(format!("inherits {name}"))
-        .related_text(value, "for Kafka and for each tool")
-        .related_text(limit, "the limit for both together")
+        .related_text(value, "applies to Kafka and to each tool")
+        .related_text(limit, "both JVMs share this limit")
         .keys(["healthcheck", "KAFKA_HEAP_OPTS"])
-        .help("Linux may kill Kafka or the check when both use their memory.")
+        .help("Kafka or the check may be OOM-killed when both use their heap.")
         .advise(with_variable(checked, format!("{name}=-Xmx128m"), word));
     Some(finding)
 }

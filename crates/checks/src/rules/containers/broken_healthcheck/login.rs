@@ -19,18 +19,18 @@ pub(super) fn missing(checked: &Checked<'_>, command: &Command) -> Option<Findin
     let listener = on_port(node, asked.port).answer()?.listener;
     let protocol = node.protocol_of(listener.name).filter(|p| *p != "PLAINTEXT")?;
 
-    let what = if protocol.starts_with("SASL") { "a login" } else { "encryption" };
+    let what = if protocol.starts_with("SASL") { "credentials" } else { "encryption" };
     let message = format!(
-        "{checked} connects to the listener {} without {what}, but it speaks {protocol}",
+        "{checked} connects to the {} listener without {what}, but that listener uses {protocol}",
         listener.name
     );
     let finding = Finding::at(Code::KL609, asked.place, message)
         .label(format!("needs {what}"))
-        .related_value(setting.place(), "its listeners")
+        .related_value(setting.place(), "the configured listeners")
         .help(checked.consequence())
         .advise(format!(
-            "Give the tool a file with security.protocol={protocol} and what else a client needs: \
-             --command-config client.properties. Or connect to a listener with PLAINTEXT."
+            "Pass `--command-config client.properties` to the tool, with security.protocol={protocol} and \
+             the other client settings in that file. Or connect to a PLAINTEXT listener."
         ));
     Some(finding)
 }

@@ -19,7 +19,9 @@ pub(super) fn program(checked: &Checked<'_>, command: &Command) -> Option<Findin
         let finding = finding(&named.label);
         return Some(match named.right {
             Some(right) => finding.help(named.help).replacing(word.slice(), right),
-            None => finding.help("This image contains only the server.").advise(checked.open_port(None)),
+            None => {
+                finding.help("This image only contains the Kafka server.").advise(checked.open_port(None))
+            }
         });
     }
 
@@ -36,7 +38,7 @@ pub(super) fn program(checked: &Checked<'_>, command: &Command) -> Option<Findin
         return None;
     }
     let finding = finding("not in the newest release of this image");
-    Some(finding.help("The check fails after the next pull.").advise(checked.open_port(None)))
+    Some(finding.help("The check will fail after the next pull.").advise(checked.open_port(None)))
 }
 
 /// Can only the image provide this program?

@@ -30,7 +30,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
     let mut waiting = waiting(cx, at);
     let failure = checks.iter().find_map(|checked| fails(cx, checked));
-    let then = if failure.is_some() { " and does not start" } else { "" };
+    let then = if failure.is_some() { ", so it never starts" } else { "" };
     let risk = || checks.iter().find_map(|checked| may_fail(cx, checked, !waiting.is_empty()));
     let Some(mut finding) = failure.or_else(risk) else { return };
 
@@ -38,7 +38,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         waiting.clear();
     }
     for (name, place) in waiting {
-        finding = finding.related_text(place, format!("{name} waits for this{then}"));
+        finding = finding.related_text(place, format!("{name} waits for this check{then}"));
     }
     out.push(finding.key("healthcheck"));
 }

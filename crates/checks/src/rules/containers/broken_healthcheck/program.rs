@@ -37,8 +37,11 @@ fn without_tools(process: &Process, image: &Text) -> Option<Finding> {
     let name = tool(command)?;
     let message = format!("the health check of {process} runs {name}, which is not found in its image");
     let finding = Finding::at(Code::KL609, command.words.first()?.text.slice(), message)
-            .label("this image only has the server")
-            .help("The container never becomes healthy. Remove the check, and let clients try again until Kafka answers.");
+        .label("this image only contains the server")
+        .help(
+            "The container never becomes healthy. Remove the check, and let clients retry until Kafka \
+                 is up.",
+        );
     Some(finding)
 }
 
@@ -77,7 +80,7 @@ fn missing(neighbour: &Neighbour, process: &Process, test: &Words) -> Option<Fin
         format!("the health check of {} runs {word}, which is not found in its image", neighbour.title());
     let finding = Finding::at(Code::KL609, word.slice(), message)
         .label("not in this image")
-        .related_text(image, "the image")
-        .help(format!("The container never becomes healthy. Use a tool that the image has: {check}"));
+        .related_text(image, "runs in this image")
+        .help(format!("The container never becomes healthy. Use a tool that the image includes: {check}"));
     Some(finding)
 }

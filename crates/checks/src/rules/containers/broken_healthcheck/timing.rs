@@ -24,14 +24,14 @@ pub(super) fn too_short(
                 time if seconds(time)? <= 2.0 => time,
                 _ => return None,
             };
-            Finding::at(Code::KL609, timeout.slice(), message(time)).label("the time for the whole check")
+            Finding::at(Code::KL609, timeout.slice(), message(time)).label("time limit for the whole check")
         }
         // A patch may set it.
         None if check.default_timeout > 1 || cx.model.is_in_doubt(checked.node, Aspect::Settings, key) => {
             return None;
         }
         None => Finding::new(Code::KL609, test.span, message("one second"))
-            .label(format!("has one second, because {key} is not set")),
+            .label(format!("times out after one second, because {key} is not set")),
     };
     let why = "Kafka's tools need a few seconds to start a JVM, so the check can time out.";
     Some(finding.help(why).advise(checked.change(ProbeChange::Timeout(10))))
@@ -62,10 +62,10 @@ pub(super) fn gives_up(checked: &Checked<'_>) -> Option<Finding> {
     if total >= LEAST || image_facts(node).is_native || !image_facts(node).is_kafka() {
         return None;
     }
-    let message = format!("{checked} gives up after {total} seconds, before Kafka can have started");
-    Some(Finding::at(Code::KL609, interval.slice(), message).label("too short for the start").help(
-        "Compose then stops with \"container is unhealthy\", also if Kafka starts a moment later. Add \
-         start_period: 30s, in which failures do not count.",
+    let message = format!("{checked} gives up after {total} seconds, which is too soon for Kafka to start");
+    Some(Finding::at(Code::KL609, interval.slice(), message).label("too short for Kafka's startup").help(
+        "Add `start_period: 30s`, during which failed checks are ignored. Otherwise, Compose aborts with \
+         \"container is unhealthy\", even if Kafka comes up a moment later.",
     ))
 }
 

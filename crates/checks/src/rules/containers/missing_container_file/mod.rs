@@ -134,10 +134,13 @@ fn password_for_a_name(cx: &OneNode<'_>, node: &Node, process: &Process) -> Opti
     let (name, value, _) = credentials.into_iter().find(|(.., file)| !file.is_empty() && !is_there(file))?;
     let message = format!("{name} of {node} names a file that is not in the mounted folder");
     let finding = Finding::at(Code::KL617, value.slice(), message)
-            .label("the name of a file with the password, not the password")
-            .related_text(&mount.target, "the folder is mounted here")
-            .help("The container stops, because it does not find the file. Write the password into a file in that folder, and its name here.")
-            .key(name.as_str());
+        .label("must name a file that contains the password")
+        .related_text(&mount.target, "the folder is mounted here")
+        .help(
+            "The container exits, because it cannot find the file. Save the password in a file in \
+                 that folder, and put the file's name here.",
+        )
+        .key(name.as_str());
     Some(finding)
 }
 
@@ -156,11 +159,14 @@ fn path_for_a_name(cx: &Context<'_>, node: &Node, process: &Process) -> Option<F
         .filter_map(|name| node.variable(name))
         .find(|(_, value)| value.as_str().trim().starts_with('/') && !is_mounted(value.as_str().trim()))?;
     let file = value.known()?.trim();
-    let message = format!("the image looks for /etc/kafka/secrets/{file}, because {name} takes no path");
+    let message = format!(
+        "the image looks for /etc/kafka/secrets/{file}, because {name} takes a file name, not a path"
+    );
     let finding = Finding::at(Code::KL617, value.slice(), message)
-        .label("only the name of a file in /etc/kafka/secrets")
+        .label("must be the name of a file in /etc/kafka/secrets")
         .help(format!(
-            "The container stops at this check. Write {}, and mount the file in /etc/kafka/secrets.",
+            "The container exits on startup. Change the value to {}, and mount the file in \
+             /etc/kafka/secrets.",
             path::file_name(file)
         ))
         .key(name.as_str());
@@ -199,7 +205,10 @@ fn fixed_folder(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Find
         return (has_others && is_folder).then(|| {
             Finding::at(Code::KL617, mount.target.slice(), message)
                 .label(format!("the mounted folder has no {missing}"))
-                .help("The image only knows these names and stops without the file. Rename the one that you have, or create it.")
+                .help(
+                    "The image only accepts fixed file names, and exits if the file is missing. Rename the \
+                 one that you have, or create it.",
+                )
                 .key("ssl.keystore.location")
         });
     }
@@ -213,7 +222,7 @@ fn fixed_folder(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Find
     let finding = Finding::at(Code::KL617, mount.target.slice(), message)
         .label("not where the image looks for certificates")
         .help(format!(
-            "The image stops without {}. Mount the folder at /bitnami/kafka/config/certs.",
+            "The image's start script exits without {}. Mount the folder at /bitnami/kafka/config/certs.",
             names.join(" and ")
         ))
         .key("ssl.keystore.location");
@@ -244,9 +253,12 @@ fn fixed_names(node: &Node, process: &Process) -> Option<Finding> {
         process.mounts.iter().find(|m| FOLDERS.iter().any(|f| is_at_or_below(m.target.as_str(), f)))?;
     let message = format!("the container of {node} has no {name}, which the image needs for TLS");
     let finding = Finding::at(Code::KL617, certificates.target.slice(), message)
-            .label("another name")
-            .help(format!("The image only knows these names and stops without the file. Mount it at /bitnami/kafka/config/certs/{name}."))
-            .key(what);
+        .label("has a different name")
+        .help(format!(
+            "The image only accepts fixed file names, and exits if the file is missing. Mount it at \
+                 /bitnami/kafka/config/certs/{name}."
+        ))
+        .key(what);
     Some(finding)
 }
 
@@ -334,18 +346,18 @@ fn other_file(cx: &Context<'_>, name: &str, process: &Process, needed: &Needed<'
             || cx.model.is_path_in_doubt(cx.sources.name(process.file), Aspect::Files, file)
     };
     (**other != on_host && !may_come()).then(|| {
-        let message = format!("the container of {name} has no {file}, which {} names", needed.key);
+        let message = format!("the container of {name} has no {file}, which {} refers to", needed.key);
         Finding::at(Code::KL617, needed.path, message)
             .label(format!("the mounted folder has {there} instead"))
             .related_text(&mount.target, "the folder is mounted here")
-            .help(format!("{} Write {there}, or put the other file into the folder.", needed.without))
+            .help(format!("{} Use {there}, or put the missing file into the folder.", needed.without))
             .key(needed.key)
     })
 }
 
 fn finding(name: &str, process: &Process, needed: &Needed<'_>) -> Finding {
     let file = needed.path.as_str();
-    let message = format!("the container of {name} has no {file}, which {} names", needed.key);
+    let message = format!("the container of {name} has no {file}, which {} refers to", needed.key);
     let finding = Finding::at(Code::KL617, needed.path, message)
         .label(format!("the {}; nothing is mounted here", needed.what))
         .key(needed.key);

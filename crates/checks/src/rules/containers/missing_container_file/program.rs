@@ -108,11 +108,11 @@ fn folder(model: &Model, neighbour: &Neighbour, process: &Process, store: &Setti
         path::parent(file) == source && kinds.iter().any(|kind| file.ends_with(kind))
     };
     let inside = model.paths.below(source).find(is_store)?;
-    let message = format!("{} of {} names a folder, not a file", store.name, neighbour.title());
+    let message = format!("{} of {} points to a directory, not a file", store.name, neighbour.title());
     let finding = Finding::at(Code::KL617, store.place(), message)
         .label("a mounted folder")
         .related_text(&mount.target, "mounted here")
-        .help(format!("{WITHOUT} Write the whole path, such as {named}/{}.", path::file_name(inside)))
+        .help(format!("{WITHOUT} Use the full path, such as {named}/{}.", path::file_name(inside)))
         .key(store.name.as_str());
     Some(finding)
 }

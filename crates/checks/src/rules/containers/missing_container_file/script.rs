@@ -42,7 +42,7 @@ fn judge(cx: &WholeRun<'_>, process: &Process, by_folder: &HashMap<&str, Vec<&st
         let similar = by_folder.get(folder)?.iter().find(|other| is_near(name, other))?;
         let message = format!("{process} runs {word}, but the mounted folder has no such script");
         let finding = Finding::at(Code::KL617, word.slice(), message).label("no such file").help(format!(
-            "The command fails: `No such file or directory`. The folder has {similar}; write that name."
+            "The command fails with `No such file or directory`. The folder has {similar}; use that name."
         ));
         Some(finding.key("command"))
     })

@@ -32,19 +32,22 @@ fn unread(cx: &OneNode<'_>) -> Option<Finding> {
     let prefix = image.prefix?;
     let help = match image.config_files.first() {
         Some(file) => format!(
-            "The image writes its own file at each start, from its {prefix} variables. Mount yours at {file}, \
-             where the image looks for one."
+            "On startup, the image generates its own file from the {prefix} variables. Mount yours at \
+             {file}, where the image looks for one."
         ),
         None => format!(
-            "At each start, the image builds Kafka's configuration from its {prefix} variables. Turn the settings in your file into variables; for example, log.retention.hours becomes {prefix}LOG_RETENTION_HOURS."
+            "On startup, the image builds Kafka's configuration from its {prefix} variables. Turn the \
+             settings in your file into variables; for example, log.retention.hours becomes \
+             {prefix}LOG_RETENTION_HOURS."
         ),
     };
     Some(finding.help(help))
 }
 
 fn overwritten(cx: &OneNode<'_>) -> Option<Finding> {
-    const HELP: &str = "This tag of the image writes its KAFKA_CFG_ variables into that file at each start; if it cannot, it ends with `Read-only \
-                        file system`. Mount yours at /bitnami/kafka/config/server.properties, where the image looks for one.";
+    const HELP: &str = "This tag of the image writes its KAFKA_CFG_ variables into that file on startup; if it cannot, \
+         it exits with `Read-only file system`. Mount yours at /bitnami/kafka/config/server.properties, \
+         where the image looks for one.";
     let node = cx.node;
     let process = cx.process_of(node)?;
     stock_image(cx.model, node).filter(|image| edits_mounted_file(&Reference::parse(image.as_str())))?;

@@ -46,7 +46,7 @@ fn old_folder(process: &Process) -> Option<Finding> {
     let finding = Finding::at(Code::KL620, mount.target.slice(), message)
         .label("only releases before 3.0 look here")
         .help(format!(
-            "Debezium Server stops, because it has no sink. Write {}.",
+            "Debezium Server exits, because it has no sink. Use {}.",
             target.replacen("/conf", "/config", 1)
         ))
         .key(target);
@@ -66,12 +66,15 @@ fn hidden(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
         m.target.as_str().trim_end_matches('/') == "/app" && matches!(m.source, MountSource::Bind(..))
     };
     let mount = process.mounts.iter().find(is_over)?;
-    let message = format!("a host folder hides the program of {} at /app", neighbour.title());
+    let message = format!("a host folder hides the application files of {} at /app", neighbour.title());
     let finding = Finding::at(Code::KL307, mount.target.slice(), message)
-            .severity(Severity::Warning)
-            .label("the image has its program here")
-            .help("The container does not start, because the program is not there. Mount only the configuration file.")
-            .key("volumes");
+        .severity(Severity::Warning)
+        .label("the image's application is installed here")
+        .help(
+            "The container does not start, because its application files are hidden. Mount only the \
+                 configuration file.",
+        )
+        .key("volumes");
     Some(finding)
 }
 
@@ -96,15 +99,18 @@ fn unnamed(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
     let [mount] = mounts.as_slice() else { return None };
 
     let (target, name) = (mount.target.as_str(), program.variable(KEY));
-    let message = format!("{} does not read {target}, because {name} does not name it", neighbour.title());
+    let message =
+        format!("{} does not read {target}, because {name} does not point to it", neighbour.title());
     let finding = Finding::at(Code::KL620, mount.target.slice(), message)
         .label("its settings have no effect")
         .key(target);
     Some(match named {
         Some(named) => finding
             .related_value(named.place(), "nothing is mounted here")
-            .help(format!("The program stops, because it does not find this file. Set {name} to {target}.")),
-        None => finding.help(format!("The program looks for no file by itself. Set {name} to {target}.")),
+            .help(format!("The application exits, because it cannot find this file. Set {name} to {target}.")),
+        None => {
+            finding.help(format!("The application has no default configuration file. Set {name} to {target}."))
+        }
     })
 }
 

@@ -31,7 +31,7 @@ fn cut_twice(setting: &Setting) -> Option<Finding> {
     (!catalog::defs(Scope::Server, &meant).is_empty()).then(|| {
         Finding::at(Code::KL602, setting.name.slice(), format!("{name} has no effect: this release of the image turns it into {}", setting.key()))
             .severity(cost::severity(cost::matters(&meant)))
-            .label("loses both prefixes")
+            .label("both KAFKA_ prefixes are removed")
             .help(format!("Set {meant} in a file that you mount at /mnt/shared/config/server.properties, or use a newer image."))
             .key(meant)
     })
@@ -48,9 +48,15 @@ fn trust_store(node: &Node) -> Option<Finding> {
     let is_known = node.is_complete() && node.lookup("ssl.client.auth").known().is_some();
     let is_needed = node.protocol_of(node.inter_broker()?.name())?.ends_with("SSL");
     (is_known && is_needed && !has_own).then(|| {
-        let message = format!("{node} has no trust store, because its image only reads {name} if clients show certificates");
-        let help = format!("Unless a public authority signed their certificates, the brokers do not trust each other. Set KAFKA_SSL_TRUSTSTORE_LOCATION to \
-             /etc/kafka/secrets/{file}, and set KAFKA_SSL_TRUSTSTORE_PASSWORD.");
+        let message = format!(
+            "{node} has no trust store, because its image only reads {name} when client certificate \
+             authentication is enabled"
+        );
+        let help = format!(
+            "Set KAFKA_SSL_TRUSTSTORE_LOCATION to /etc/kafka/secrets/{file}, and set \
+             KAFKA_SSL_TRUSTSTORE_PASSWORD. Without a trust store, the brokers only trust each other if a \
+             public CA signed their certificates."
+        );
         Finding::at(Code::KL602, name.slice(), message).label("ignored").help(help).key(name.as_str())
     })
 }
@@ -74,23 +80,27 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
 
     let what = match more.len() {
         0 => format!("{name} has no effect"),
-        n => format!("{name} and {n} more have no effect"),
+        n => format!("{name} and {} have no effect", count(n, "more variable")),
     };
-    let message = format!("{what}: the command of {node} starts Kafka itself");
+    let message = format!("{what}: the command of {node} starts Kafka directly");
 
     let all = unused().filter_map(|v| Some((v, style.property(v.name.as_str(), node.versions)?)));
     let finding = Finding::at(Code::KL602, first.name.slice(), message)
-            .severity(severity(node, &all.collect::<Vec<_>>()))
-            .label("ignored")
-            .related_text(start, "reads only its file")
-            .help(if image.is_file_only() {
-                "This image does not turn variables into settings. Pass each setting to kafka-server-start with --override, and remove its variable."
-            } else {
-                "The image's own start script turns variables into settings and formats the storage. Remove your own command or \
-                 entrypoint, so that this script runs."
-            })
-            .precaution("If the node has data, first check that the variables have the ids and log.dirs of its file.")
-            .key(name);
+        .severity(severity(node, &all.collect::<Vec<_>>()))
+        .label("ignored")
+        .related_text(start, "only reads the properties file")
+        .help(if image.is_file_only() {
+            "Pass each setting to kafka-server-start with --override, and remove its variable. This \
+                 image does not turn variables into settings."
+        } else {
+            "Remove your custom command or entrypoint, so that the image's own start script runs. \
+                 That script turns the variables into settings and formats the storage."
+        })
+        .precaution(
+            "If the node has data, first check that the variables specify the same ids and log.dirs \
+                 as its properties file.",
+        )
+        .key(name);
     Some(finding)
 }
 
@@ -102,14 +112,14 @@ fn heap_of_native(cx: &Context<'_>, node: &Node) -> Option<Finding> {
     }
 
     let (name, value) = node.variable("KAFKA_HEAP_OPTS").filter(|(_, value)| !is_blank(value))?;
-    let message = format!("{name} has no effect: {} runs without Java", image.title);
+    let message = format!("{name} has no effect: {} runs without a JVM", image.title);
     let finding = Finding::at(Code::KL602, name.slice(), message)
         .label("ignored")
-        .related_text(value, "an option for Java")
+        .related_text(value, "a JVM option")
         .severity(Severity::Info)
         .help(format!(
-            "The program takes its memory as it needs it. Limit the memory of the container instead, with \
-             {}.",
+            "Limit the container's memory instead, with {}. The native binary allocates memory as it \
+             needs it.",
             cx.wording(node.process).memory_limit
         ))
         .key(name.as_str());
@@ -146,7 +156,7 @@ fn beside_file(cx: &Context<'_>, node: &Node, entry: &Entry) -> Option<Finding> 
     let name = first.name.as_str();
     let what = match more.len() {
         0 => format!("{name} has no effect"),
-        n => format!("{name} and {n} more have no effect"),
+        n => format!("{name} and {} have no effect", count(n, "more variable")),
     };
     let message = if has_variables {
         format!("{what}: {} ignores variables when a server.properties is mounted", image.title)
@@ -154,10 +164,10 @@ fn beside_file(cx: &Context<'_>, node: &Node, entry: &Entry) -> Option<Finding> 
         format!("{what}: this image does not turn variables into settings")
     };
     let help = if has_variables {
-        "Kafka never sees these variables. Move the settings into that file. If the mount is your own, \
-         you can instead remove it and set everything with variables."
+        "Move the settings into the mounted file. If you added the mount yourself, you can instead remove \
+         it and set everything with variables."
     } else {
-        "Kafka never sees these variables. Move the settings into the file and remove the variables."
+        "Move the settings into the properties file, and remove the variables."
     };
 
     let mut finding = Finding::at(Code::KL602, first.name.slice(), message)
@@ -167,7 +177,7 @@ fn beside_file(cx: &Context<'_>, node: &Node, entry: &Entry) -> Option<Finding> 
         .help(instead_of_variables(cx, node).unwrap_or(help))
         .key(key.as_str());
     for (variable, _) in more.iter().take(4) {
-        finding = finding.related(variable.name.span(), "ignored too");
+        finding = finding.related(variable.name.span(), "also ignored");
     }
     for (variable, key) in std::iter::once((first, key)).chain(more.iter().map(|(v, k)| (v, k))).take(5) {
         if variable.value.is_some()
@@ -230,10 +240,11 @@ fn wrong_id(cx: &OneNode<'_>, entry: &Entry) -> Option<Finding> {
         .severity(severity)
         .label("not read as the cluster id")
         .help(format!(
-            "Without {right}, {image} uses a built-in id that other clusters share. Rename the variable to {right}. If the \
-             storage is already formatted, use the cluster.id from its meta.properties: with a different id the node may not start."
+            "Rename the variable to {right}. Otherwise, {image} uses a built-in cluster id that other \
+             clusters share. If the storage is already formatted, use the cluster.id from its \
+             meta.properties: with a different id, the node may not start."
         ))
-.keeps_data()
+        .keeps_data()
         .key("cluster.id");
     Some(finding)
 }

@@ -20,17 +20,18 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         let name = variable.name.as_str();
         let own = if node.is_kraft() { "NODE_ID" } else { "BROKER_ID" };
         let message = format!(
-            "{name} has no effect: debezium/kafka takes the id from {own}, so {node} has id {id}, not {wanted}"
+            "{name} has no effect: debezium/kafka reads the node id from {own}, so {node} has id {id}, \
+             not {wanted}"
         );
         let finding = Finding::at(Code::KL602, variable.name.slice(), message)
-                .label("overwritten by the image")
-                .severity(if matters { Severity::Warning } else { Severity::Info })
-                .help(format!(
-                    "Set {own} to {wanted} instead. The image keeps the data of each id in its own folder, so the node then starts \
-                     empty: if it has data, first move its partitions to other brokers."
-                ))
-                .keeps_data()
-                .key(name);
+            .label("overwritten by the image")
+            .severity(if matters { Severity::Warning } else { Severity::Info })
+            .help(format!(
+                "Set {own} to {wanted} instead. The image keeps a separate data directory for each id, so \
+                 the node then starts empty. If it has data, first move its partitions to other brokers."
+            ))
+            .keeps_data()
+            .key(name);
         out.push(finding);
     }
 }

@@ -24,16 +24,17 @@ fn judge(process: &Process) -> Option<Finding> {
     };
     let name = process.name.as_str();
     if (reference.space, reference.name) == ("strimzi", "kafka") {
-        let message =
-            format!("the container of {name} ends at once, because strimzi/kafka has no command of its own");
+        let message = format!(
+            "the container of {name} exits immediately, because strimzi/kafka has no default command"
+        );
         let finding = Finding::at(Code::KL602, image.slice(), message)
-                .label("starts nothing")
-                .related_text(&first.name, "not read")
-                .help(
-                    "Strimzi's operator gives this image its command and files. Without the operator, use apache/kafka, which reads the same \
-                     variables.",
-                )
-                .key(first.name.as_str());
+            .label("does not start Kafka by itself")
+            .related_text(&first.name, "ignored")
+            .help(
+                "Use apache/kafka, which reads the same variables. This image relies on the Strimzi \
+                 operator for its command and configuration files.",
+            )
+            .key(first.name.as_str());
         return Some(finding);
     }
     let is_old =

@@ -36,9 +36,11 @@ fn judge(node: &Node, brokers: u64, are_all: bool) -> Option<Finding> {
         shown(heap)
     );
     let is_sure = known.is_some() && are_all && node.versions.within(affected);
-    let finding = Finding::at(Code::KL613, setting.place(), message).label("each buffer can grow to this size (bug KAFKA-19427)").help(
-        "With many consumer groups, the broker stops with OutOfMemoryError. Upgrade to 4.0.1 or later, or set max.message.bytes on the \
-         topics with large messages instead.",
-    );
+    let finding = Finding::at(Code::KL613, setting.place(), message)
+        .label("each buffer can grow to this size (bug KAFKA-19427)")
+        .help(
+            "Upgrade to 4.0.1 or later, or instead set max.message.bytes only on the topics that need large \
+         messages. Otherwise, with many consumer groups, the broker fails with OutOfMemoryError.",
+        );
     Some(finding.severity(if is_sure { Severity::Warning } else { Severity::Info }).node(node).key(KEY))
 }

@@ -29,11 +29,11 @@ fn compressed_offsets(node: &Node) -> Option<Finding> {
     let message =
         format!("{node} compresses offsets ({KEY}={codec}), which fails in Kafka {}", hit.describe());
     let finding = Finding::at(Code::KL613, setting.place(), message)
-        .label("KAFKA-19760")
+        .label("affected by bug KAFKA-19760")
         .severity(if node.versions.within(affected) { Severity::Warning } else { Severity::Info })
         .help(
-            "The broker overfills compressed batches, and consumers cannot commit their offsets \
-             (RecordTooLargeException). Remove the setting, or upgrade to 4.0.2, 4.1.1 or later.",
+            "Remove the setting, or upgrade to 4.0.2, 4.1.1 or later. The broker builds compressed \
+             batches that are too large, so offset commits fail with RecordTooLargeException.",
         )
         .key(KEY);
     Some(finding)
@@ -51,12 +51,12 @@ fn native_login(node: &Node) -> Option<Finding> {
         .iter()
         .find(|l| node.protocol_of(l.name).is_some_and(|protocol| protocol.starts_with("SASL")))?;
     let message = format!(
-        "the listener {} of {node} uses SASL, which does not work in apache/kafka-native",
+        "the {} listener of {node} uses SASL, which does not work in apache/kafka-native",
         listener.name
     );
     let finding = Finding::at(Code::KL613, listener.entry, message)
-        .label("KAFKA-19584")
-        .help("Logins fail in this image. Use apache/kafka with the same settings.")
+        .label("affected by bug KAFKA-19584")
+        .help("Use apache/kafka with the same settings. SASL authentication fails in the native image.")
         .key(setting.key());
     Some(finding)
 }

@@ -36,9 +36,13 @@ fn judge(cx: &WholeRun<'_>, connector: &Connector) -> Option<Finding> {
     let variable = |key: &str| worker.program.variable(key);
     let finding = Finding::at(Code::KL509, key.slice(), message)
         .label("its value is taken literally")
-        .related(listed.map_or(worker.anchor, |list| list.value.span()), format!("has no provider named `{name}`"))
+        .related(
+            listed.map_or(worker.anchor, |list| list.value.span()),
+            format!("has no provider named `{name}`"),
+        )
         .help(format!(
-            "The connector gets the text itself as the value. Add `{lower}` to the worker's {}, and set {} to {}.{rename}",
+            "The connector receives the unresolved placeholder as the value. Add `{lower}` to the \
+             worker's {}, and set {} to {}.{rename}",
             variable(PROVIDERS),
             variable(&format!("{PROVIDERS}.{lower}.class")),
             provider::usual_class(name)

@@ -42,12 +42,10 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     };
 
     let message = format!("Kafka does not resolve ${{{name}:…}} in {}: {why}", shown(setting));
-    let finding = Finding::at(Code::KL509, slice, message)
-        .key(setting.key())
-        .label("taken literally")
-        .help(format!(
-            "Kafka uses the text itself as the value. Name the provider in config.providers and set {class} to {}; or write the \
-             value here.",
+    let finding =
+        Finding::at(Code::KL509, slice, message).key(setting.key()).label("taken literally").help(format!(
+            "Kafka uses the unresolved placeholder as the value. Name the provider in config.providers \
+             and set {class} to {}; or write the value here.",
             provider::usual_class(name)
         ));
     if listed {

@@ -39,7 +39,7 @@ fn unread(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
     let message = format!("{} does not read {name}", neighbour.title());
     let finding = Finding::at(Code::KL501, setting.name.slice(), message)
         .label(format!("must be {right}"))
-        .help(format!("{why} Write {right}."))
+        .help(format!("{why} Rename the setting to {right}."))
         .key(name);
     Some(finding)
 }
@@ -71,11 +71,15 @@ fn misspelt(
     let severity = cost::severity(!is_springs_default(neighbour, right, setting.value.as_str().trim()));
     let right = neighbour.written_like(setting, right);
     Some(
-        Finding::at(Code::KL501, setting.name.slice(), format!("{} does not know {name}", neighbour.title()))
-            .label(format!("must be {right}"))
-            .severity(severity)
-            .help(format!("The program ignores it without a message, and uses its default. {advice}"))
-            .key(name),
+        Finding::at(
+            Code::KL501,
+            setting.name.slice(),
+            format!("{} has no setting {name}", neighbour.title()),
+        )
+        .label(format!("must be {right}"))
+        .severity(severity)
+        .help(format!("{advice} The setting is silently ignored, so the default applies."))
+        .key(name),
     )
 }
 
@@ -102,7 +106,7 @@ fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
         return None;
     }
     let (right, why) = match OF_LIBRDKAFKA.iter().find(|(name, right)| *name == key && !right.is_empty()) {
-        Some((_, right)) => (*right, "a name of librdkafka"),
+        Some((_, right)) => (*right, "this is librdkafka's name for the setting"),
         None => (catalog::nearest(kinds, key, catalog::all_releases())?.key, "unknown key"),
     };
     let start = setting.key().strip_suffix(key)?;
@@ -130,14 +134,14 @@ fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
     }
     let right = neighbour.written_like(setting, &right);
     let message = format!(
-        "{} passes {} on to Kafka's client, which does not know it; did you mean {right}?",
+        "{} passes {} to its Kafka client, which has no such setting; did you mean {right}?",
         neighbour.title(),
         setting.name
     );
     let finding = Finding::at(Code::KL501, setting.name.slice(), message)
         .severity(cost::severity(is_costly))
         .label(why)
-        .help("The client ignores unknown settings, so its default applies. Correct the name.")
+        .help("Correct the name. The client ignores unknown settings, so the default applies.")
         .key(setting.name.as_str());
     Some(finding)
 }

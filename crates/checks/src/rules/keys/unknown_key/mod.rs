@@ -33,7 +33,7 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     if let Some(release) = owner.node.and_then(model::newer_series) {
         finding.fixes.iter_mut().for_each(|fix| fix.safety = Safety::Unsafe);
         finding = finding.advise(format!(
-            "If Kafka {release} has this setting, keep it: kraftlint only knows those up to {}.",
+            "If Kafka {release} has this setting, keep it: kraftlint only knows the settings up to {}.",
             release.judged_as.name()
         ));
     }
@@ -47,16 +47,15 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
 
 fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Option<Finding> {
     let key = setting.key();
-    let help =
-        "Kafka silently ignores unknown keys, so the setting has no effect. Correct its name, or remove it.";
+    let help = "Correct the name, or remove the setting. Kafka silently ignores unknown keys.";
     // A switch in the scripts of Bitnami's image, which other images turn into a property.
     if let Some(node) = owner.node.filter(|n| n.image.family != Family::Bitnami)
         && (key == "allow.plaintext.listener" || key == "enable.kraft" && node.is_kraft() && node.image_known)
         && setting.mapped.is_some()
     {
         let message =
-            format!("{} is a variable of Bitnami's image and has no effect on {node}", shown(setting));
-        let help = "Other images do not need it, so nothing is lost. Remove it.";
+            format!("{} is specific to Bitnami's image and has no effect on {node}", shown(setting));
+        let help = "Remove the variable. Other images do not need it.";
         let finding = at(Code::KL501, setting, message).label("only for Bitnami's image").help(help);
         return Some(finding.severity(Severity::Info));
     }
@@ -65,16 +64,16 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
         && setting.mapped.is_some()
     {
         let message =
-            format!("{} is a variable of wurstmeister's image and has no effect on {node}", setting.name);
-        let help = "This image does not create the topics. Create them once the broker is up, for example \
-                    from a container of their own, and remove the variable.";
+            format!("{} is specific to wurstmeister/kafka and has no effect on {node}", setting.name);
+        let help = "This image does not create the topics. Create them once the broker is up, for example from a \
+             separate container, and remove the variable.";
         return Some(at(Code::KL501, setting, message).label("only for wurstmeister/kafka").help(help));
     }
     // Old guides to large messages name it for consumers and brokers alike. `fetch.max.bytes` is something else on a broker.
     if key == "fetch.message.max.bytes" && owner.node.is_some() {
         let message = format!("Kafka has no setting {}; only consumers before 2.0 had it", shown(setting));
-        let help = "For large messages, brokers only need message.max.bytes, and producers max.request.size. \
-            Remove this setting.";
+        let help = "Remove this setting. To allow large messages, set message.max.bytes on the brokers and \
+             max.request.size on the producers.";
         return Some(at(Code::KL501, setting, message).label("unknown key").help(help));
     }
     let Some(near) = near else {
@@ -92,7 +91,7 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
         let in_other_unit = catalog::units::convertible(key, owner.versions.bits());
         let help = match &in_other_unit {
             Some((real, unit)) => format!(
-                "Kafka silently ignores unknown keys. Convert the value to {unit}, and set {real} instead."
+                "Convert the value to {unit}, and set {real} instead. Kafka silently ignores unknown keys."
             ),
             None => help.to_owned(),
         };
@@ -112,7 +111,11 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
     let here = owner.scopes.contains(&near.scope);
     let right = owner.settings.get(near.key).filter(|s| s.origin != Origin::Image);
     let message = if near.only_case {
-        format!("{} differs from {} in letter case, so Kafka does not know it", shown(setting), near.key)
+        format!(
+            "{} differs from {} only in upper and lower case, but Kafka's keys are case-sensitive",
+            shown(setting),
+            near.key
+        )
     } else {
         format!("Kafka has no setting {}; did you mean {}?", shown(setting), near.key)
     };
@@ -128,7 +131,7 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
         } else {
             "Correct that value if it is wrong, and remove this line."
         };
-        let help = format!("{} is set, too, and only its value counts. {advice}", right.name);
+        let help = format!("{} is also set, and only its value takes effect. {advice}", right.name);
         return Some(finding.help(help));
     }
     let has_zookeeper =

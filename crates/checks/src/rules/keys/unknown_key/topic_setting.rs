@@ -24,11 +24,12 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             }
             let hint = near.map_or_else(String::new, |near| format!("; did you mean {}?", near.key));
             out.push(
-                Finding::at(Code::KL501, key.slice(), format!("topics have no setting `{name}`{hint}"))
+                Finding::at(Code::KL501, key.slice(), format!("`{name}` is not a topic setting{hint}"))
                     .severity(Severity::Error)
                     .topic(&topic.name)
                     .label("unknown key")
-                    .help("Kafka refuses to create or change the topic: `Unknown topic config name`. Correct the name, or remove it."),
+                    .help("Correct the name, or remove the setting. Otherwise, creating or altering the topic fails \
+                 with `Unknown topic config name`."),
             );
         }
     }

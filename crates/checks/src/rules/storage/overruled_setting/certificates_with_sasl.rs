@@ -26,18 +26,19 @@ fn unread(node: &Node) -> Option<Finding> {
 
     let name = listeners.names().find(|name| node.protocol_of(name) == Some("SASL_SSL"))?;
     let message = format!(
-        "{} has no effect on the listener {name} of {}: it only applies to SSL, not to SASL_SSL",
+        "{} has no effect on the {name} listener of {}: it applies to SSL listeners, but not to SASL_SSL \
+         listeners",
         as_written(setting),
         node.title()
     );
     let help = format!(
-        "Clients log in without a certificate. Give each client and node on this listener a key store, then \
-         set listener.name.{}.{KEY} to required.",
+        "Clients can currently authenticate without a certificate. To require one, give each client and \
+         node that uses this listener a key store, then set listener.name.{}.{KEY} to required.",
         name.to_lowercase()
     );
     let finding = Finding::at(Code::KL330, setting.place(), message)
         .severity(cost::severity(cost::is_asked_for(setting)))
-        .label("only for listeners with SSL")
+        .label("only applies to the SSL protocol")
         .help(help)
         .key(KEY);
     Some(finding)

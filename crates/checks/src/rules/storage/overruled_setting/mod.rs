@@ -58,18 +58,20 @@ fn as_written(setting: &Setting) -> &str {
 
 fn finding(wins: &Setting, loses: &Setting) -> Finding {
     let (winner, loser) = (wins.key(), loses.key());
-    let message = format!("{} has no effect, because {} is set too", as_written(loses), as_written(wins));
+    let message =
+        format!("{} has no effect, because {} takes precedence", as_written(loses), as_written(wins));
     let mut finding = Finding::at(Code::KL330, loses.place(), message)
-        .label("not used")
+        .label("ignored")
         .help(format!(
-            "Kafka reads {loser} only if {winner} is not set. Set {winner} to the value that you want, and remove {loser}."
+            "Set {winner} to the value that you want, and remove {loser}. Kafka only reads {loser} if \
+             {winner} is not set."
         ))
         .key(loser)
         .key(winner);
     if wins.origin == Origin::Image {
         finding = finding.related(wins.value.span(), format!("the image sets {winner}"));
     } else {
-        finding = finding.related_value(wins.place(), "Kafka uses this");
+        finding = finding.related_value(wins.place(), "Kafka uses this value");
     }
     finding
 }
