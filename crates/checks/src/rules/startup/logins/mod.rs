@@ -4,6 +4,7 @@
 //! and 4.3.1. For each mechanism of a listener, Kafka looks for a login in the setting for that listener and mechanism, or else in a
 //! JAAS file of the JVM. Only for a container whose whole environment is known can we rule out such a file.
 
+mod faulty_option;
 pub(crate) mod unusable;
 
 use crate::base::advice::assignments::Assignments;
@@ -19,6 +20,8 @@ use model::inferred::Inferred;
 const LOGIN: &str = "sasl.jaas.config";
 const ENABLED: &str = "sasl.enabled.mechanisms";
 const TO_CONTROLLERS: &str = "sasl.mechanism.controller.protocol";
+const SYNTAX: &str = "Write exactly one login module, followed by `required`, its options with their values in \
+                      double quotes, and a semicolon.";
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -134,11 +137,12 @@ fn kerberos_by_default(channel: &Channel<'_>, wanted: &Wanted<'_>) -> Option<Fin
 
     let key = wanted.key;
     let message = format!(
-        "{node} uses GSSAPI on the listener {}, but its JAAS file has no login for that",
+        "{node} uses GSSAPI on the listener {}, but its JAAS file has no Kerberos login module",
         channel.name
     );
     let help = format!(
-        "Kafka stops with \"No serviceName defined\". Set {} to the mechanism of the login module, such as PLAIN.",
+        "Kafka fails with \"No serviceName defined\". Set {} to the mechanism of the login module, such as \
+         PLAIN.",
         spelled(node, key)
     );
     let finding = Finding::at(Code::KL702, channel.place, message)
@@ -178,8 +182,11 @@ fn absent(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>, giv
         format!("{node} has no {LOGIN} for {} on the listener {}", join_names(&mechanisms), channel.name);
     let key = channel.own_key(&format!("{}.{LOGIN}", first.mechanism.to_lowercase()));
     let why = match given {
-        Given::No => "Kafka stops if a mechanism of a listener has no login.",
-        _ => "Kafka stops if a mechanism has no login in the settings or in a JAAS file.",
+        Given::No => "Kafka cannot start unless each SASL mechanism of a listener has a JAAS configuration.",
+        _ => {
+            "Kafka cannot start unless each SASL mechanism has a JAAS configuration, in the settings or in \
+             a JAAS file."
+        }
     };
     let mut finding = Finding::at(Code::KL702, channel.place, message)
         .label(format!("{key} is not set"))
@@ -247,13 +254,15 @@ fn malformed(channel: &Channel<'_>, setting: &Setting) -> Option<Finding> {
             (refusing, "names a login module that does not exist")
         }
     };
-    let finding = Finding::at(Code::KL702, setting.place(), format!("{} {fault}", setting.key()))
-        .label("Kafka refuses this")
+    let option = jaas::parse(text).err().and_then(|_| faulty_option::find(text));
+    let (problem, advice) = match &option {
+        Some(option) => (option.problem.as_str(), option.advice),
+        None => (fault, SYNTAX),
+    };
+    let finding = Finding::at(Code::KL702, setting.place(), format!("{} {problem}", setting.key()))
+        .label("Kafka rejects this value")
         .related_value(channel.place, "the listener that needs it")
-        .help(
-            "Kafka stops when it opens the listener. Write only one login module, the word required, the \
-             options with their values in double quotes, and a semicolon.",
-        )
+        .help(format!("Kafka cannot open the listener, so it fails to start. {advice}"))
         .key(setting.key());
     refusal(node, refusing, RefusedBy::Broker, finding)
 }
