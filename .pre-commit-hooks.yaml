@@ -1,12 +1,12 @@
 # A cluster is more than the staged files, so the whole repository is read. pre-commit does not count a deleted file as a change, so
-# the hooks always run; `files` only counts for those who set `always_run: false`. pre-commit puts unstaged edits aside, and
+# the hooks always run; `files` only applies if you set `always_run: false`. pre-commit puts unstaged edits aside, and
 # --tracked leaves out untracked files, so the hooks see what is committed. It hides the output of a hook that passes, but a
 # repair passes and has steps to take: hence `verbose`.
 
 # Built by cargo.
 - id: kraftlint
   name: kraftlint
-  description: Check the Apache Kafka clusters (KRaft) that this repository configures
+  description: Check the configuration of the Apache Kafka (KRaft) clusters in this repository
   entry: kraftlint --tracked --allow-empty
   language: rust
   always_run: true
@@ -21,7 +21,7 @@
   require_serial: true
 - id: kraftlint-changes
   name: kraftlint changes
-  description: Check what this commit does to the running Apache Kafka clusters
+  description: Check how this commit affects the running Apache Kafka clusters
   entry: kraftlint changes --since HEAD --brief --tracked --allow-empty
   verbose: true
   language: rust
@@ -32,7 +32,7 @@
 # The same with the kraftlint that is in PATH.
 - id: kraftlint-system
   name: kraftlint
-  description: Check the Apache Kafka clusters (KRaft) that this repository configures
+  description: Check the configuration of the Apache Kafka (KRaft) clusters in this repository
   entry: kraftlint --tracked --allow-empty
   language: system
   always_run: true
@@ -47,7 +47,7 @@
   require_serial: true
 - id: kraftlint-changes-system
   name: kraftlint changes
-  description: Check what this commit does to the running Apache Kafka clusters
+  description: Check how this commit affects the running Apache Kafka clusters
   entry: kraftlint changes --since HEAD --brief --tracked --allow-empty
   verbose: true
   language: system

@@ -1,6 +1,6 @@
 # The GitHub Action. Its steps are dist/action/*, which the tests `pipelines::` run; dist/try-action tries them with a release.
 name: kraftlint
-description: Check the Apache Kafka clusters (KRaft) that a repository configures
+description: Check the configuration of the Apache Kafka (KRaft) clusters in a repository
 branding:
   icon: check-circle
   color: gray-dark
@@ -9,28 +9,28 @@ inputs:
     description: Files and folders to check, one per line
     default: .
   args:
-    description: More arguments, as on the command line, separated by spaces. Those that `kraftlint changes` does not have only go to the check
+    description: Extra command-line arguments, separated by spaces. Arguments that `kraftlint changes` does not accept are only passed to `kraftlint check`
     default: ""
   format:
     description: Format of the findings in the log; github turns them into annotations
     default: github
   fail-on:
-    description: "Lowest severity that makes the step fail: error, warning, info or never (default: the one in kraftlint.toml, or warning)"
+    description: "Lowest severity that fails the step: error, warning, info or never (default: the one in kraftlint.toml, or warning)"
     default: ""
   since:
-    description: "Branch, tag or commit to compare with, such as that of github.base_ref or github.event.before; HEAD~1 and short hashes need enough fetch-depth. The base branch of a pull request means the commit that GitHub merged it onto. The step fetches it, reports what the change does to the running clusters and the new findings, and puts the plan on the run's summary page. With strict, an uncertain plan fails the step"
+    description: "Branch, tag or commit to compare with, such as github.base_ref or github.event.before. The step fetches it, reports new findings and how the change affects the running clusters, and adds the rollout plan to the job summary. For a pull request, the base branch resolves to the commit that GitHub merged it onto. HEAD~1 and short hashes need a large enough fetch-depth. With strict, a plan that needs manual review fails the step"
     default: ""
   render:
-    description: "true: run the helm and kustomize of the runner on the charts and overlays that deploy Kafka"
+    description: "Set to true to render Kafka charts and overlays with the runner's helm and kustomize"
     default: "false"
   upload-sarif:
-    description: "true: show all current findings under code scanning too, even with since; the job needs the permission security-events: write, and in a private repository actions: read"
+    description: "Set to true to upload all current findings to code scanning, even if since is set. The job needs the permission security-events: write, and in a private repository also actions: read"
     default: "false"
   working-directory:
-    description: Where to run. Annotations work only from the top of the repository
+    description: Folder to run in. Annotations only work from the repository root
     default: .
   version:
-    description: "Release to download from the repository of this action, such as 1.2.3 (default: none; cargo builds the revision of this action once, and later runs take it from the cache)"
+    description: "kraftlint release to download from this action's repository, such as 1.2.3. By default, cargo builds kraftlint from this action's revision once, and later runs use the cached binary"
     default: ""
 runs:
   using: composite

@@ -173,7 +173,7 @@ fn stored_ids(before: &Model, (report, after): (&Report, &Model), settings: &Set
         let IdValue::Known(text) = &id.value else { return None };
         let written = text.known()?.trim();
         let stored = cluster_id::canonical(written).ok().filter(|stored| stored != written)?;
-        let message = format!("Kafka 3.6 and earlier have stored the cluster id `{written}` as `{stored}`");
+        let message = format!("Kafka 3.6 and earlier stored the cluster id `{written}` as `{stored}`");
         let finding = Diagnostic::at(Code::KL132, text.slice().trim(), message)
             .label("not the id on the disk")
             .help(format!("Later releases compare the two, and stop with \"Invalid cluster.id\". Before you upgrade, set the id to {stored}."));

@@ -28,7 +28,9 @@ pub(super) fn run(report: Report, input: &Input, reason: &str) -> Result<Report,
         return Err(Failure("the settings require a reason: --add-ignore=REASON".to_owned()));
     }
     if reason.is_empty() && report.diagnostics.iter().any(|d| d.code.is_about_change()) {
-        return Err(Failure("to accept a change, say what you have done: --add-ignore=REASON".to_owned()));
+        return Err(Failure(
+            "to accept a change, describe how you made it safe: --add-ignore=REASON".to_owned(),
+        ));
     }
     if reason.contains(char::is_control) {
         return Err(Failure("--add-ignore: the reason must be one line".to_owned()));
@@ -53,18 +55,18 @@ pub(super) fn run(report: Report, input: &Input, reason: &str) -> Result<Report,
         note(&output::plain(&format!("Accepted {} in {}", output::count(list.added, "deletion"), list.path)));
     }
     if ignored > 0 || lists.is_empty() {
-        note(&format!("Wrote comments that ignore {}", output::count(ignored, "finding")));
+        note(&format!("Added ignore comments for {}", output::count(ignored, "finding")));
     }
     if failed > 0 {
         note(&output::plain(&format!(
-            "{} cannot be ignored with a comment where it was found; use [per-path-ignores] or a baseline",
+            "{} cannot be ignored with a comment; use [per-path-ignores] or a baseline",
             output::count(failed, "finding")
         )));
     }
     Ok(if changes.is_empty() { report } else { input.lint().0 })
 }
 
-/// Does the top require one, or a folder that would get a comment?
+/// Do the top-level settings require a reason, or those of a folder that would get a comment?
 fn needs_reason(report: &Report, input: &Input) -> bool {
     let mut files = report.diagnostics.iter().map(|finding| report.sources.name(finding.primary.span.file));
     input.settings.require_reason || files.any(|file| nested::at(&input.settings, [file]).require_reason)

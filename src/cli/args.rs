@@ -12,7 +12,7 @@ use reading::source::native;
 /// What ruff calls `--format`.
 const RUFFS_FORMAT: &str = "output-format";
 
-/// Checks the configuration of Apache Kafka clusters in KRaft mode before you start them.
+/// Checks the configuration of Apache Kafka clusters in KRaft mode before you deploy them.
 #[derive(Debug, Parser)]
 #[command(
     name = "kraftlint",
@@ -21,11 +21,11 @@ const RUFFS_FORMAT: &str = "output-format";
     args_conflicts_with_subcommands = true,
     disable_help_subcommand = true,
     max_term_width = 100,
-    after_help = "It reads the Compose files, Kubernetes manifests, Helm values, Ansible playbooks, property files \
-                  and scripts under each PATH.\n\n\
-                  New here? `kraftlint example` writes a small cluster with mistakes to try.\n\n\
-                  Exit code: 0 no findings at or above --fail-on, 1 findings, 2 could not check, 3 no Kafka configuration \
-                  found."
+    after_help = "kraftlint reads the Compose files, Kubernetes manifests, Helm values, Ansible playbooks, \
+                  property files and scripts under each PATH.\n\nNew here? `kraftlint example` creates a small \
+                  misconfigured cluster to try it on.\n\nExit codes:\n  0  no findings at or above the --fail-on \
+                  severity\n  1  findings at or above that severity\n  2  the check could not run\n  3  no Kafka \
+                  configuration found"
 )]
 pub(super) struct Args {
     #[command(subcommand)]
@@ -38,34 +38,34 @@ pub(super) struct Args {
 pub(super) enum Command {
     /// Check files and folders (the default)
     Check(Box<Check>),
-    /// Show what a change of the files does to the running clusters, and how to roll it out
+    /// Show how your edits affect the running clusters, and how to roll them out
     Changes(Box<Changes>),
-    /// Show whether each cluster forms and what may fail, then its settings and connections
+    /// Show each cluster's checks, settings and connections
     Show(Box<Show>),
-    /// Print the commands that save the state of a running cluster, for --state
+    /// Print the commands that save a running cluster's state for use with --state
     State(Box<State>),
-    /// Draw the clusters and their clients, with the findings marked
+    /// Draw a diagram of the clusters, their clients and the findings
     Graph(Box<Graph>),
-    /// Record today's findings, so that only new ones are reported
+    /// Record the current findings, so that only new ones are reported
     #[command(subcommand)]
     Baseline(Box<BaselineCommand>),
-    /// Write a commented kraftlint.toml for a folder
+    /// Create a kraftlint.toml with commented-out settings
     Init(Init),
-    /// Write an example to try: three hosts with mistakes
+    /// Create a misconfigured three-host cluster to try kraftlint on
     Example(Example),
-    /// Explain a rule, a Kafka key or a log
+    /// Explain a rule, a Kafka setting or an error in a Kafka log
     Explain(Box<Explain>),
-    /// Show what a Kafka upgrade would change for these files
+    /// Show how a Kafka upgrade would affect your configuration
     Upgrade(Box<Upgrade>),
-    /// Check files while you edit them: the language server, which editors start
+    /// Run the language server, which shows findings in your editor
     Lsp(Lsp),
     /// List all rules
     Rules(List),
     /// Print a shell completion script
     Completions(Completions),
-    /// Print the manual page, in roff
+    /// Print the man page in roff format
     Man(Man),
-    /// Print the help of a command
+    /// Print help for a command
     Help(Help),
     /// Print the version
     #[command(hide = true)]
@@ -76,7 +76,7 @@ pub(super) enum Command {
 pub(super) struct Check {
     #[command(flatten)]
     pub(super) reading: Reading,
-    /// Leave out the files that git neither tracks nor ignores, as a commit does
+    /// Skip untracked files (git-ignored files such as .env are still read)
     #[arg(long, conflicts_with = "add_ignore", help_heading = "Input")]
     pub(super) tracked: bool,
     #[command(flatten)]
@@ -84,19 +84,19 @@ pub(super) struct Check {
     #[command(flatten)]
     pub(super) rules: RuleArgs,
 
-    /// Leave out the findings recorded in FILE; see `kraftlint baseline`
+    /// Hide the findings recorded in the baseline FILE; see `kraftlint baseline`
     #[arg(long, value_name = "FILE", value_parser = path, help_heading = "Known findings")]
     pub(super) baseline: Option<String>,
-    /// Also report the findings that a baseline hides
+    /// Ignore the baseline and report all findings
     #[arg(long, help_heading = "Known findings")]
     pub(super) no_baseline: bool,
-    /// Report only what is new since this git revision, and what the change does to a running cluster
+    /// Report only findings that are new since this git revision, and how the edits affect a running cluster
     #[arg(long, value_name = "REV", help_heading = "Known findings")]
     pub(super) since: Option<String>,
-    /// The same as --since, with a copy of the earlier files in place of git
+    /// Like --since, but compare with a copy of the old files in DIR
     #[arg(long, value_name = "DIR", value_parser = path, conflicts_with = "since", help_heading = "Known findings")]
     pub(super) before: Option<String>,
-    /// Ignore each finding from now on: write a comment next to it
+    /// Suppress the current findings by adding an ignore comment to each
     #[arg(
         long,
         value_name = "REASON",
@@ -111,10 +111,10 @@ pub(super) struct Check {
     /// Apply safe fixes
     #[arg(long, group = "mending", help_heading = "Fixes")]
     pub(super) fix: bool,
-    /// With --fix or --diff: include fixes that may change how the cluster behaves
+    /// With --fix or --diff, include fixes that may change the cluster's behaviour
     #[arg(long, requires = "mending", help_heading = "Fixes")]
     pub(super) unsafe_fixes: bool,
-    /// Show what --fix would change, without changing anything
+    /// Preview the fixes as a diff, without changing any file
     #[arg(long, group = "mending", help_heading = "Fixes")]
     pub(super) diff: bool,
 
@@ -124,7 +124,7 @@ pub(super) struct Check {
     /// Write the findings to FILE instead of standard output
     #[arg(short = 'o', long, value_name = "FILE", value_parser = path, conflicts_with = "diff", help_heading = "Output")]
     pub(super) output_file: Option<String>,
-    /// Also write the findings to FILE, in another format (may be repeated)
+    /// Also write the findings to FILE in the given format (may be repeated)
     #[arg(long, value_name = "FORMAT=FILE", value_parser = output, conflicts_with = "diff", help_heading = "Output")]
     pub(super) output: Vec<(FormatName, String)>,
     /// Count findings per rule instead of listing them
@@ -133,31 +133,31 @@ pub(super) struct Check {
     /// When to use colours
     #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN", help_heading = "Output")]
     pub(super) color: Color,
-    /// Show hints too, not only errors and warnings
+    /// Show hints as well as errors and warnings
     #[arg(long, help_heading = "Output")]
     pub(super) hints: bool,
     /// Do not print the summary
     #[arg(short, long, help_heading = "Output")]
     pub(super) quiet: bool,
-    /// List every file that was looked at and what it was used for
+    /// List the files that were examined and how each was used
     #[arg(long, help_heading = "Output")]
     pub(super) show_files: bool,
-    /// Exit with 0 if there is no Kafka configuration
+    /// Exit with code 0 if no Kafka configuration is found
     #[arg(long, help_heading = "Output")]
     pub(super) allow_empty: bool,
 }
 
 #[derive(Debug, ClapArgs)]
 pub(super) struct Changes {
-    /// Compare with this git revision; `main...` is the merge base with main [default: HEAD]
+    /// Git revision to compare with; `main...` means the merge base with main [default: HEAD]
     #[arg(long, value_name = "REV", overrides_with = "since")]
     pub(super) since: Option<String>,
-    /// Compare with this copy of the earlier files, without git
+    /// Compare with a copy of the old files in DIR instead of using git
     #[arg(long, value_name = "DIR", value_parser = path, conflicts_with = "since")]
     pub(super) before: Option<String>,
     #[command(flatten)]
     pub(super) reading: Reading,
-    /// Leave out the files that git neither tracks nor ignores, as a commit does
+    /// Skip untracked files (git-ignored files such as .env are still read)
     #[arg(long, help_heading = "Input")]
     pub(super) tracked: bool,
     #[command(flatten)]
@@ -165,26 +165,26 @@ pub(super) struct Changes {
     #[command(flatten)]
     pub(super) rules: RuleArgs,
 
-    /// Leave out the findings recorded in FILE; see `kraftlint baseline`
+    /// Hide the findings recorded in the baseline FILE; see `kraftlint baseline`
     #[arg(long, value_name = "FILE", value_parser = path, help_heading = "Known findings")]
     pub(super) baseline: Option<String>,
-    /// Also report the findings that a baseline hides
+    /// Ignore the baseline and report all findings
     #[arg(long, help_heading = "Known findings")]
     pub(super) no_baseline: bool,
 
-    /// Output format; markdown is for a pull request
+    /// Output format; use markdown for pull request comments
     #[arg(long, alias = RUFFS_FORMAT, value_enum, default_value_t = ChangesFormat::Text, help_heading = "Output")]
     pub(super) format: ChangesFormat,
     /// When to use colours
     #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN", help_heading = "Output")]
     pub(super) color: Color,
-    /// For hooks: leave out the steps of a harmless restart, only name the findings that `kraftlint check` shows, and print nothing if nothing changes
+    /// Shorter output for git hooks: omit the steps of a routine restart and the details that `kraftlint check` shows, and print nothing if nothing changed
     #[arg(long, help_heading = "Output")]
     pub(super) brief: bool,
-    /// Show new hints too, not only errors and warnings
+    /// Show new hints as well as errors and warnings
     #[arg(long, help_heading = "Output")]
     pub(super) hints: bool,
-    /// Exit with 0 if there is no Kafka configuration
+    /// Exit with code 0 if no Kafka configuration is found
     #[arg(long, help_heading = "Output")]
     pub(super) allow_empty: bool,
 }
@@ -196,16 +196,16 @@ pub(super) struct Show {
     #[command(flatten)]
     pub(super) state: StateArgs,
 
-    /// Output format; properties writes a server.properties with the settings of one node
+    /// Output format; `properties` prints one node's settings as a server.properties
     #[arg(long, alias = RUFFS_FORMAT, value_enum, default_value_t = ShowFormat::Text, help_heading = "Output")]
     pub(super) format: ShowFormat,
-    /// Show only this node: its name, or a pattern as in a .gitignore
+    /// Show only the nodes that match this name or .gitignore-style pattern
     #[arg(long, value_name = "NODE", conflicts_with = "compose", help_heading = "Output")]
     pub(super) node: Option<String>,
-    /// Include Kafka's own defaults
+    /// Include settings that are left at Kafka's defaults
     #[arg(long, conflicts_with = "compose", help_heading = "Output")]
     pub(super) all: bool,
-    /// Show the project as Compose sees it; PATH is a compose file or its folder
+    /// Show the resolved Compose project; PATH is a compose file or its folder
     #[arg(long, help_heading = "Output")]
     pub(super) compose: bool,
     /// When to use colours
@@ -224,21 +224,21 @@ pub(super) struct Graph {
     #[command(flatten)]
     pub(super) reading: Reading,
 
-    /// Output format: a Mermaid diagram for Markdown, or an SVG file [default: svg if FILE ends with .svg, else mermaid]
+    /// Output format: Mermaid (for Markdown) or SVG [default: svg if FILE ends with .svg, otherwise mermaid]
     #[arg(long, alias = RUFFS_FORMAT, value_enum, help_heading = "Output")]
     pub(super) format: Option<GraphFormat>,
-    /// Write the picture to FILE instead of standard output
+    /// Write the diagram to FILE instead of standard output
     #[arg(short = 'o', long, value_name = "FILE", value_parser = path, help_heading = "Output")]
     pub(super) output_file: Option<String>,
 }
 
 #[derive(Debug, Subcommand)]
 pub(super) enum BaselineCommand {
-    /// Create the baseline from today's findings
+    /// Create the baseline from the current findings
     Create(BaselineArgs),
-    /// Rewrite it: add new findings, drop fixed ones
+    /// Add new findings to the baseline and remove fixed ones
     Update(BaselineArgs),
-    /// Drop fixed findings
+    /// Remove fixed findings from the baseline
     Prune(BaselineArgs),
 }
 
@@ -251,14 +251,14 @@ pub(super) struct BaselineArgs {
     #[command(flatten)]
     pub(super) rules: RuleArgs,
 
-    /// The baseline [default: the one in kraftlint.toml, else kraftlint-baseline.json]
+    /// Baseline file [default: the one set in kraftlint.toml, or kraftlint-baseline.json]
     #[arg(long, value_name = "FILE", value_parser = path, help_heading = "Output")]
     pub(super) baseline: Option<String>,
 }
 
 #[derive(Debug, ClapArgs)]
 pub(super) struct Completions {
-    /// Shell to print the script for
+    /// Shell to generate completions for
     #[arg(value_enum)]
     pub(super) shell: clap_complete::Shell,
     /// The words of a command line up to the one to complete; for the scripts
@@ -287,24 +287,24 @@ pub(super) struct Example {
 
 #[derive(Debug, ClapArgs)]
 pub(super) struct Init {
-    /// Folder to write it to
+    /// Folder to create kraftlint.toml in
     #[arg(value_name = "PATH", value_parser = path, default_value = ".")]
     pub(super) folder: String,
-    /// Run helm and kustomize on the charts and overlays that deploy Kafka
+    /// Render Kafka charts and overlays by running helm and kustomize
     #[arg(long)]
     pub(super) render: bool,
 }
 
 #[derive(Debug, ClapArgs)]
 pub(super) struct Explain {
-    /// A rule (KL101, duplicate-node-id), a Kafka key (log.dirs, KAFKA_LOG_DIRS), or a log: a file, a line in quotes, or - for
-    /// standard input. More log files may follow
+    /// A rule (KL101, duplicate-node-id), a Kafka setting (log.dirs, KAFKA_LOG_DIRS) or a log. Pass a log as one or
+    /// more files, as a quoted line, or as - for standard input
     #[arg(value_name = "RULE|KEY|LOG")]
     pub(super) what: String,
-    /// For a log: also look for the cause in the change since this git revision
+    /// When explaining a log, also look for the cause in the edits since this git revision
     #[arg(long, value_name = "REV")]
     pub(super) since: Option<String>,
-    /// The same with a copy of the earlier files, without git
+    /// Like --since, but compare with a copy of the old files in DIR
     #[arg(long, value_name = "DIR", value_parser = path, conflicts_with = "since")]
     pub(super) before: Option<String>,
     #[command(flatten)]
@@ -316,7 +316,7 @@ pub(super) struct Explain {
 
 #[derive(Debug, ClapArgs)]
 pub(super) struct Upgrade {
-    /// Kafka release to upgrade to: 4.0, 4.0.1, latest, or Confluent's 8.0
+    /// Kafka release to upgrade to, such as 4.0, 4.0.1, latest or Confluent's 8.0
     #[arg(long, value_name = "V")]
     pub(super) to: String,
     #[command(flatten)]
@@ -332,10 +332,10 @@ pub(super) struct Upgrade {
 
 #[derive(Debug, ClapArgs)]
 pub(super) struct Lsp {
-    /// Talk to the editor through standard input and output, which is the only way
+    /// Communicate over standard input and output (the default and only transport)
     #[arg(long)]
     pub(super) stdio: bool,
-    /// Run helm and kustomize on the charts and overlays that deploy Kafka
+    /// Render Kafka charts and overlays by running helm and kustomize
     #[arg(long)]
     pub(super) render: bool,
 }
@@ -353,7 +353,7 @@ pub(super) struct List {
 /// The clusters that run.
 #[derive(Debug, ClapArgs)]
 pub(super) struct StateArgs {
-    /// Compare with the saved output of Kafka's tools in DIR; see `kraftlint state` (may be repeated)
+    /// Compare the files with a running cluster's state saved in DIR; see `kraftlint state` (may be repeated)
     #[arg(long = "state", value_name = "[CLUSTER=]DIR", help_heading = "Input")]
     pub(super) folders: Vec<String>,
 }
@@ -361,22 +361,22 @@ pub(super) struct StateArgs {
 /// Which rules are used, and how strictly.
 #[derive(Debug, Default, ClapArgs)]
 pub(super) struct RuleArgs {
-    /// Use only these rules: codes, names or prefixes (KL1), separated by commas
+    /// Enable only these rules: a comma-separated list of codes, names or prefixes such as KL1
     #[arg(long, value_name = "RULES", value_delimiter = ',', help_heading = "Rules")]
     pub(super) select: Vec<String>,
-    /// Use these rules too
+    /// Enable these rules in addition to the selected ones
     #[arg(long, value_name = "RULES", value_delimiter = ',', help_heading = "Rules")]
     pub(super) extend_select: Vec<String>,
-    /// Do not use these rules
+    /// Disable these rules
     #[arg(long, value_name = "RULES", value_delimiter = ',', help_heading = "Rules")]
     pub(super) ignore: Vec<String>,
-    /// Lowest severity that makes the exit code 1; with error, a change that loses data can pass [default: warning]
+    /// Lowest severity that fails the run. Data-loss findings can be warnings, which `error` lets through [default: warning]
     #[arg(long, value_name = "SEVERITY", help_heading = "Rules")]
     pub(super) fail_on: Option<FailOn>,
-    /// Fail on missing input that you can supply (KL903); `changes` also fails on an edit that it cannot judge
+    /// Fail if a check is skipped for lack of a file or value that you can supply (KL903). With `changes`, also fail on edits that need manual review
     #[arg(long, help_heading = "Rules")]
     pub(super) strict: bool,
-    /// Require a reason in comments that ignore a finding
+    /// Require a reason in every ignore comment
     #[arg(long, help_heading = "Rules")]
     pub(super) require_reason: bool,
 }
@@ -384,44 +384,44 @@ pub(super) struct RuleArgs {
 /// What is read, and how.
 #[derive(Debug, Default, Clone, ClapArgs)]
 pub(super) struct Reading {
-    /// Files and folders to read; - is standard input [default: .]
+    /// Files and folders to read, or - for standard input [default: .]
     #[arg(value_name = "PATH", value_parser = path)]
     pub(super) paths: Vec<String>,
 
-    /// Skip files and folders that match PATTERN, as in a .gitignore (may be repeated)
+    /// Skip files and folders that match this .gitignore-style pattern (may be repeated)
     #[arg(long, value_name = "PATTERN", value_parser = pattern, help_heading = "Input")]
     pub(super) exclude: Vec<String>,
-    /// Read standard input in place of this file
+    /// Treat standard input as the contents of this file
     #[arg(long, value_name = "NAME", value_parser = path, help_heading = "Input")]
     pub(super) stdin_filename: Option<String>,
-    /// Compose file to read, as with `docker compose -f` (may be repeated; later ones override)
+    /// Compose file to read, as with `docker compose -f` (may be repeated; later files override earlier ones)
     #[arg(short, long, value_name = "FILE", value_parser = path, help_heading = "Input")]
     pub(super) file: Vec<String>,
-    /// Read only services with this Compose profile or with none; * means all (may be repeated)
+    /// Enable only this Compose profile, or * for all; services without a profile are always read (may be repeated)
     #[arg(long, value_name = "NAME", help_heading = "Input")]
     pub(super) compose_profile: Vec<String>,
     /// Read variables from FILE instead of .env (may be repeated)
     #[arg(long, value_name = "FILE", value_parser = path, help_heading = "Input")]
     pub(super) env_file: Vec<String>,
-    /// Set a variable, overriding every .env (may be repeated)
+    /// Set a variable, overriding any .env file (may be repeated)
     #[arg(long, value_name = "K=V", value_parser = variable, help_heading = "Input")]
     pub(super) env: Vec<(String, String)>,
-    /// Run helm and kustomize on the charts and overlays that deploy Kafka; KRAFTLINT_RENDER=1 does the same
+    /// Render Kafka charts and overlays by running helm and kustomize (or set KRAFTLINT_RENDER=1)
     #[arg(long, help_heading = "Input")]
     pub(super) render: bool,
-    /// Kafka release of the nodes, whatever their image tags say: 3.9, 4.0.1, 3.7..4.1
+    /// Kafka release or range to check against, overriding image tags: 3.9, 4.0.1, 3.7..4.1
     #[arg(long, value_name = "V|V1..V2", help_heading = "Input")]
     pub(super) kafka_version: Option<String>,
     /// Treat all nodes as one complete cluster
     #[arg(long, help_heading = "Input")]
     pub(super) one_cluster: bool,
-    /// Purpose of the cluster
+    /// Whether the cluster is for development or production
     #[arg(long, value_enum, help_heading = "Input")]
     pub(super) deployment: Option<Deployment>,
-    /// Settings file [default: kraftlint.toml in the folder of PATH or above it]
+    /// Settings file [default: the nearest kraftlint.toml in or above PATH]
     #[arg(long, value_name = "FILE", value_parser = path, help_heading = "Input")]
     pub(super) config: Option<String>,
-    /// Ignore settings files
+    /// Ignore all kraftlint.toml files
     #[arg(long, conflicts_with = "config", help_heading = "Input")]
     pub(super) isolated: bool,
 }

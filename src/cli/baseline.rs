@@ -27,7 +27,7 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
     let before = match command {
         BaselineCommand::Create(_) if Path::new(path).exists() => {
             let update = input.invocation.command(&["baseline", "update"]);
-            return Err(Failure(format!("{path} exists already; {update} rewrites it")));
+            return Err(Failure(format!("{path} already exists; {update} rewrites it")));
         }
         BaselineCommand::Create(_) => Baseline::default(),
         _ => baseline::read(path, &input.invocation)?,

@@ -153,7 +153,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
         let is_redirected = !io::stderr().is_terminal();
         let color = if is_redirected { args.color == Color::Always } else { args.color.wanted() };
         let options = Options { hints: with_hints(args, &input), ..options(color, is_redirected) };
-        review::write(review, args.format, &options)?;
+        review::write(review, args, &options)?;
     }
 
     if nothing {
@@ -179,7 +179,9 @@ fn after_preview(mended: &Mended, allows_unsafe: bool) -> Option<&'static str> {
         !allows_unsafe && fix::plan(&mended.report, true).applied > fix::plan(&mended.report, false).applied;
     Some(match (mended.fixed, has_more) {
         (0, false) => return None,
-        (0, true) => "There is no safe fix. Add --unsafe-fixes to see those that may change behaviour.",
+        (0, true) => {
+            "There is no safe fix. Add --unsafe-fixes to preview fixes that may change the cluster's behaviour."
+        }
         (_, false) => "To apply these changes, replace --diff with --fix.",
         (_, true) => "To apply these changes, replace --diff with --fix. --unsafe-fixes would fix more.",
     })
@@ -280,24 +282,25 @@ pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
     let why = match report.files.as_slice() {
         _ if place == "changes" || place == "state" => {
             let command = input.invocation.with_paths(&[]).command(&[&place]);
-            format!("that is a PATH here; for the command, write {command}")
+            format!("that word was read as a PATH; to run the command, use {command}")
         }
         [] if !input.texts.all().is_empty() => "add the settings of the nodes to the text".to_owned(),
         [] if !input.known.deleted_roots.is_empty() => format!("it was deleted; {} shows what was there", input.invocation.command(&["changes"])),
-        [] => "no file there has the name of a compose file, a property file or a script (files that an ignore file or \
-               `exclude` leaves out are not read); `kraftlint example` writes an example to try"
+        [] => "there are no compose files, property files or scripts (ignored and excluded files are skipped); \
+               `kraftlint example` creates an example to try"
             .to_owned(),
         files if files.iter().any(|file| file.path.ends_with("Chart.yaml")) => {
             "no Helm chart there seems to deploy Kafka; if one does, name it under [[release]] in kraftlint.toml, and add --render".to_owned()
         }
         [first, ..] if input.roots.iter().all(is_yaml) => format!(
-            "{} configures no Kafka server or client by itself; for a playbook or a values file, give the \
-             folder that also has its inventory or chart",
+            "{} configures no Kafka server or client by itself; for a playbook or a values file, pass the folder \
+             that also contains its inventory or chart",
             first.path
         ),
-        [one] => format!("{} was looked at ({}) and configures no Kafka server or client", one.path, one.what),
+        [one] => format!("{} was examined ({}) but configures no Kafka server or client", one.path, one.what),
         [first, ..] => format!(
-            "{} files were looked at, such as {} ({}), and none was recognised as settings of a Kafka server or client; --show-files lists them",
+            "{} files were examined, such as {} ({}), but none was recognised as Kafka server or client \
+             configuration; --show-files lists them",
             report.files.len(),
             first.path,
             first.what

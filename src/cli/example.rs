@@ -14,7 +14,7 @@ pub(super) fn run(args: &Example) -> Result<Outcome, Failure> {
     let shown = if folder.is_empty() { "." } else { folder.as_str() };
     // An empty folder may be one that was made for this.
     if fs::symlink_metadata(shown).is_ok() && !fs::read_dir(shown).is_ok_and(|mut all| all.next().is_none()) {
-        return Err(Failure(format!("{shown} exists already; name a new folder: `kraftlint example DIR`")));
+        return Err(Failure(format!("{shown} already exists; name a new folder: `kraftlint example DIR`")));
     }
     let paths = THREE_HOSTS.map(|(name, text)| (path::child(&folder, name), text));
     for (file, _) in &paths {
@@ -24,7 +24,7 @@ pub(super) fn run(args: &Example) -> Result<Outcome, Failure> {
     }
     let changes = paths.each_ref().map(|(path, text)| Change { path, old: None, new: text.as_bytes() });
     write::files(&changes)?;
-    note(&format!("Wrote a cluster of three hosts to {shown}. It has mistakes; to see them, run:"));
+    note(&format!("Created a misconfigured three-host cluster in {shown}. To see its problems, run:"));
     let check = Invocation::default().with_paths(&[shown.to_owned()]).command(&[]);
     note(&format!("  {}", check.line));
     Ok(Outcome::Clean)

@@ -21,7 +21,7 @@ pub(super) fn run(args: &Graph) -> Result<Outcome, Failure> {
     };
     let Some(path) = &args.output_file else { return print(|out| draw(&report, out)) };
     let mut new = Vec::new();
-    draw(&report, &mut new).map_err(|e| Failure(format!("cannot write the picture: {e}")))?;
+    draw(&report, &mut new).map_err(|e| Failure(format!("cannot write the diagram: {e}")))?;
     write::files(&[Change { path, old: None, new: &new }])?;
     if let Some(line) = file_ending::note_for_graph(path) {
         note(&plain(&line));

@@ -22,7 +22,7 @@ use reading::source::path;
 pub(super) fn run(args: &Init) -> Result<Outcome, Failure> {
     let target = path::join(&args.folder, NAME);
     if Path::new(&target).exists() {
-        return Err(Failure(format!("{target} exists already")));
+        return Err(Failure(format!("{target} already exists")));
     }
 
     let above = find::nearest_to(&args.folder, None);
@@ -39,7 +39,7 @@ pub(super) fn run(args: &Init) -> Result<Outcome, Failure> {
     write::files(&[Change { path: &target, old: None, new: text.as_bytes() }])?;
     note(&format!("Wrote {target}: {}", output::summary_of_faults(&report)));
     if let Some(above) = above {
-        note(&output::plain(&format!("It extends {above}, so those settings still count here.")));
+        note(&output::plain(&format!("It extends {above}, so those settings still apply here.")));
     }
     Ok(Outcome::Clean)
 }
@@ -52,9 +52,12 @@ fn seen_from(folder: &str, file: &str) -> Option<String> {
 
 /// The file. Keys come before tables, so that each line can be uncommented by itself.
 fn text(report: &Report, folder: &str, extend: Option<&str>) -> String {
-    let mut out = "# Settings for kraftlint. Nothing is set yet: remove a `#` to set it.\n".to_owned();
+    let mut out =
+        "# Settings for kraftlint. To enable a setting, remove the `#` in front of it.\n".to_owned();
     if let Some(file) = extend {
-        out.push_str("\n# Without this line, this file replaces the settings above it.\n");
+        out.push_str(
+            "\n# Inherit the settings of the parent folder. Without this line, they do not apply here.\n",
+        );
         out.push_str(&format!("extend = {}\n", quoted(file)));
     }
 
@@ -73,55 +76,63 @@ fn text(report: &Report, folder: &str, extend: Option<&str>) -> String {
     match release_to_offer(report) {
         Some(release) => part(
             &format!(
-                "The Kafka release of the nodes, whatever their image tags say: 3.9, 4.0.1, 3.7..4.1.{found}"
+                "The Kafka release or range to check against, overriding image tags: 3.9, 4.0.1, 3.7..4.1.{found}"
             ),
             &[format!("kafka-version = {}", quoted(release))],
         ),
         None => part(
             &format!(
-                "The files name different Kafka releases, so one kafka-version would not fit all nodes.{found}"
+                "The nodes use different Kafka releases, so no single kafka-version fits all of them.{found}"
             ),
             &[],
         ),
     }
-    part("What the cluster is for: dev or prod.", &["deployment = \"prod\"".to_owned()]);
     part(
-        "The lowest severity that makes the exit code 1: error, warning, info, never.\nWith error, a change that loses data can pass.",
+        "Whether the cluster is for development (dev) or production (prod).",
+        &["deployment = \"prod\"".to_owned()],
+    );
+    part(
+        "The lowest severity that fails the run: error, warning, info or never.\nData-loss findings can be \
+         warnings, which \"error\" lets through.",
         &["fail-on = \"warning\"".to_owned()],
     );
     part(
-        "Fail on missing input that you can supply (KL903). `kraftlint changes` then also fails on an edit that it cannot judge.",
+        "Fail if a check is skipped for lack of a file or value that you can supply (KL903).\n`kraftlint \
+         changes` then also fails on edits that need manual review.",
         &["strict = true".to_owned()],
     );
-    part("Comments that ignore a finding must give a reason.", &["require-reason = true".to_owned()]);
+    part("Require a reason in every ignore comment.", &["require-reason = true".to_owned()]);
     part(
-        "Today's findings, so that only new ones are reported. `kraftlint baseline create` writes the file.",
+        "A file of known findings, so that only new ones are reported.\nCreate it with `kraftlint baseline create`.",
         &["baseline = \"kraftlint-baseline.json\"".to_owned()],
     );
-    part("Files and folders to skip: patterns as in .gitignore.", &["exclude = [\"archive/\"]".to_owned()]);
+    part(
+        "Files and folders to skip, as .gitignore-style patterns.",
+        &["exclude = [\"archive/\"]".to_owned()],
+    );
     let rules = rules(report);
     let example = rules.first().map_or("KL402", |code| code.id());
     let names: Vec<String> = rules.iter().map(|c| format!("{} {}", c.id(), c.name())).collect();
     let found = if names.is_empty() { String::new() } else { format!("\nFound here: {}.", names.join(", ")) };
     part(
-        &format!("Rules to leave out: codes, names, or prefixes of codes.{found}"),
+        &format!("Rules to disable, by code, name or code prefix.{found}"),
         &[format!("ignore = [{}]", quoted(example))],
     );
-    part("The severity of a rule.", &["[severity]".to_owned(), format!("{example} = \"info\"")]);
+    part("Override the severity of a rule.", &["[severity]".to_owned(), format!("{example} = \"info\"")]);
     part(
-        "Rules to leave out for some files: patterns as in .gitignore.",
+        "Disable rules for the files that match a .gitignore-style pattern.",
         &["[per-path-ignores]".to_owned(), format!("\"legacy/\" = [{}]", quoted(example))],
     );
     let node = report.nodes().next().map_or("kafka-1", |n| last_two(&n.name));
     part(
-        "The same for nodes, by their names in `kraftlint show`.",
+        "Disable rules for the nodes that match a pattern. `kraftlint show` lists the node names.",
         &[
             "[per-node-ignores]".to_owned(),
             format!("{} = [{}]", quoted(&format!("**/{node}")), quoted(example)),
         ],
     );
     let images = unknown_images(report);
-    let found = if images.is_empty() { "" } else { " These are unknown here." };
+    let found = if images.is_empty() { "" } else { "\nkraftlint does not recognise the images below." };
     let mut lines = vec!["[images]".to_owned()];
     lines.extend(images.iter().map(|image| format!("{} = \"apache\"", quoted(image))));
     if images.is_empty() {
@@ -129,13 +140,14 @@ fn text(report: &Report, folder: &str, extend: Option<&str>) -> String {
     }
     part(
         &format!(
-            "Your own images, each with the path of its Dockerfile or with its base: apache, confluent, bitnami, ….{found}\nWithout a tag; the \
-             registry host is optional."
+            "Map each custom image to the path of its Dockerfile, or to its base: apache, confluent, bitnami, \
+             ….\nWrite the image name without a tag. The registry host is optional.{found}"
         ),
         &lines,
     );
     part(
-        "What one `docker compose` call reads, if the file names do not show it.",
+        "The files and profiles of one `docker compose` command.\nOnly needed if kraftlint cannot infer them \
+         from the file names.",
         &[
             "[[project]]".to_owned(),
             "files = []".to_owned(),
@@ -152,7 +164,7 @@ fn text(report: &Report, folder: &str, extend: Option<&str>) -> String {
         lines.push(format!("paths = [{}]", paths.join(", ")));
     }
     if !lines.is_empty() {
-        part("Which nodes form one cluster, if the files do not say. Found here:", &lines);
+        part("Which nodes form a cluster. Only needed if kraftlint groups them wrongly. Found here:", &lines);
     }
     out
 }

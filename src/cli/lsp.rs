@@ -17,7 +17,7 @@ pub(super) fn run(render: bool) -> Result<Outcome, Failure> {
     }));
     match lsp::serve(BufReader::new(io::stdin()), &mut io::stdout(), &Disk { render }) {
         Ok(true) => Ok(Outcome::Clean),
-        Ok(false) => Err(Failure("the editor has ended the session without `shutdown`".to_owned())),
+        Ok(false) => Err(Failure("the editor ended the session without `shutdown`".to_owned())),
         Err(e) => Err(Failure(format!("cannot write to standard output: {e}"))),
     }
 }

@@ -65,7 +65,7 @@ fn not_checked(folders: &[&str]) -> String {
         names += &format!(" and {} more", folders.len() - MOST_NAMED);
     }
     format!(
-        "kraftlint: this folder has more than {MOST_FILES} files to check, so these were left out: {names}. \
-         Name a PATH to check all of it."
+        "kraftlint: this folder has more than {MOST_FILES} files to check, so these were skipped: {names}. Pass \
+         a PATH to check all of it."
     )
 }

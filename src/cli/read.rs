@@ -80,7 +80,7 @@ fn split_texts(input: &mut Input, args: &Reading) -> Result<(), Failure> {
 
     match input.stdin.as_ref().filter(|_| args.stdin_filename.is_none()) {
         Some(stdin) if !input.texts.has(&stdin.name) && role_of_text(&stdin.text).is_none() => Err(Failure(
-            "standard input has no settings of Kafka; if it is one file, add --stdin-filename NAME, such as compose.yml".to_owned(),
+            "standard input contains no Kafka settings; if it is one file, add --stdin-filename NAME, such as compose.yml".to_owned(),
         )),
         _ => Ok(()),
     }

@@ -9,6 +9,7 @@ use crate::output::{self, Format, Options};
 use engine::diagnostic::Severity;
 use engine::report::Report;
 use reading::hash::HashSet;
+use reading::sort::distinct;
 
 /// It leaves out the findings that `--fix` reports anyway.
 pub(super) fn of(mended: &Mended, input: &Input, args: &Check) -> Option<Report> {
@@ -22,17 +23,32 @@ pub(super) fn of(mended: &Mended, input: &Input, args: &Check) -> Option<Report>
 }
 
 /// Writes to standard error, since standard output is a patch, a fixed file or a report.
-pub(super) fn write(mut review: Report, format: FormatName, options: &Options) -> Result<(), Failure> {
+pub(super) fn write(mut review: Report, args: &Check, options: &Options) -> Result<(), Failure> {
     review.diagnostics.retain(|d| options.hints || d.severity > Severity::Info);
     if review.diagnostics.is_empty() {
         return Ok(());
     }
 
-    let format = if format == FormatName::Full { Format::Full } else { Format::Concise };
+    // A preview deploys nothing, so the steps can wait until the fixes are written.
+    let has_steps = args.fix && args.format == FormatName::Full;
+    let format = if has_steps { Format::Full } else { Format::Concise };
     let mut text = Vec::new();
     // Into memory, writing cannot fail.
     _ = output::write(&review, format, options, &mut text);
 
     note(&format!("\n{}", review::HEADING));
-    write::stderr(&text)
+    write::stderr(&text)?;
+    if !has_steps {
+        note(&how_to_see_steps(&review, args.format));
+    }
+    Ok(())
+}
+
+/// Names the pages with the steps that a review of one line per finding leaves out.
+fn how_to_see_steps(review: &Report, format: FormatName) -> String {
+    let rules = distinct(review.diagnostics.iter().map(|finding| finding.code.id()));
+    let commands = Vec::from_iter(rules.iter().map(|rule| format!("`kraftlint explain {rule}`")));
+    let also =
+        if format == FormatName::Full { " --fix also prints them, adapted to your files." } else { "" };
+    format!("To see the steps, run {}.{also}", commands.join(" and "))
 }

@@ -81,10 +81,10 @@ fn why_unused(saved: &SavedState, named: Option<&str>, report: &Report) -> Optio
         (Owner::Taken, _) => {
             Some(format!("{folder} is for the same cluster as another state; give only one"))
         }
-        (Owner::Unclear, _) => Some(format!("{folder} fits several clusters; to name one, {choose}")),
+        (Owner::Unclear, _) => Some(format!("{folder} matches several clusters; to choose one, {choose}")),
         (Owner::Nobody, Some(name)) => Some(format!("there is no cluster `{name}`; use {names}")),
         (Owner::Nobody, None) => Some(format!(
-            "the ids and addresses in {folder} fit no cluster in these files; to compare them anyway, {choose}"
+            "the ids and addresses in {folder} match no cluster in these files; to compare them anyway, {choose}"
         )),
     }
 }

@@ -16,7 +16,7 @@ pub(super) fn run(args: &State) -> Result<Outcome, Failure> {
     rules::hide_passed_secrets(&revision.model, &mut revision.report.sources);
     let clusters = rules::save_state::commands(&revision);
     if clusters.is_empty() {
-        note("kraftlint: these files have no broker to ask; add the PATH of a broker's files");
+        note("kraftlint: these files define no broker to query; add the PATH of a broker's files");
         return Ok(Outcome::NothingFound);
     }
 

@@ -64,9 +64,7 @@ impl Renderer for Tools {
             digests.iter().copied().zip(jobs).filter(|(digest, _)| !kept.contains_key(digest)).collect();
         kept.extend(signals::postponed(|| run_all(open)));
 
-        let not_run = || {
-            Err(format!("{MOST_TIMEOUTS} other runs have met the time limit, so the tool was not started"))
-        };
+        let not_run = || Err(format!("{MOST_TIMEOUTS} other runs timed out, so the tool was not started"));
         digests.iter().map(|digest| kept.get(digest).cloned().unwrap_or_else(not_run)).collect()
     }
 }
@@ -180,12 +178,12 @@ fn output(tool: &str, command: &mut Command, limit: Duration) -> Outcome {
     let wait = |stream: mpsc::Receiver<Vec<u8>>| loop {
         match stream.recv_timeout(PAUSE) {
             Ok(bytes) if bytes.len() as u64 > SIZE_LIMIT => {
-                return Err(format!("{tool} has printed more than {} MiB", SIZE_LIMIT >> 20));
+                return Err(format!("{tool} printed more than {} MiB", SIZE_LIMIT >> 20));
             }
             Ok(bytes) => return Ok(String::from_utf8_lossy(&bytes).replace("\r\n", "\n")),
             Err(_) if signals::is_pending() => return Err(format!("{tool} was interrupted")),
             Err(_) if Instant::now() >= deadline => {
-                return Err(format!("{tool} has not finished in {} seconds", limit.as_secs()));
+                return Err(format!("{tool} did not finish within {} seconds", limit.as_secs()));
             }
             Err(_) => {}
         }
@@ -198,7 +196,7 @@ fn output(tool: &str, command: &mut Command, limit: Duration) -> Outcome {
     let status = child.wait().map_err(|e| format!("{tool}: {e}"))?;
     match both? {
         (printed, _) if status.success() => Ok(printed),
-        (_, said) if said.trim().is_empty() => Err(format!("{tool} has failed with {status}")),
+        (_, said) if said.trim().is_empty() => Err(format!("{tool} failed with {status}")),
         (_, said) => Err(format!("{tool}: {}", error(&said))),
     }
 }
@@ -282,8 +280,8 @@ mod tests {
         let run = |script: &str, seconds| {
             output("sh", Command::new("sh").args(["-c", script]), Duration::from_secs(seconds))
         };
-        assert_eq!(run("exec sleep 20", 1).unwrap_err(), "sh has not finished in 1 seconds");
-        assert_eq!(run("exec yes", 60).unwrap_err(), "sh has printed more than 16 MiB");
+        assert_eq!(run("exec sleep 20", 1).unwrap_err(), "sh did not finish within 1 seconds");
+        assert_eq!(run("exec yes", 60).unwrap_err(), "sh printed more than 16 MiB");
         assert_eq!(run("echo 'Error: no {\"data\": 1}' >&2; exit 1", 60).unwrap_err(), "sh: no");
     }
 }

@@ -69,7 +69,7 @@ fn undone(opened: &mut [Opened<'_>], path: &str, why: &str, all: usize) -> Failu
     // In reverse, because two of them may be the same file.
     let changed: Vec<&str> = opened.iter_mut().rev().filter_map(|f| f.undo().err().map(|_| f.path)).collect();
     let others = if !changed.is_empty() {
-        format!("; these are changed and cannot be changed back: {}", changed.join(", "))
+        format!("; these files were changed and could not be restored: {}", changed.join(", "))
     } else if all > 1 {
         "; no file was changed".to_owned()
     } else {

@@ -19,7 +19,7 @@ pub(super) fn read(word: &Word, document: &Document<'_>, chain: &[PathBuf]) -> R
     let mut chain = chain.to_vec();
     chain.extend(fs::canonicalize(document.name));
     if chain.contains(&real) {
-        return Err(wrong("it leads back to this file"));
+        return Err(wrong("it extends this file in turn"));
     }
 
     let text = fs::read_to_string(&real).map_err(|why| wrong(&why.to_string()))?;

@@ -69,33 +69,33 @@ type Word = Spanned<String>;
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case", default)]
 struct Written {
-    /// Another settings file, whose settings count unless this file changes them.
+    /// Another settings file to inherit from. Settings in this file take precedence.
     #[cfg_attr(test, schemars(with = "String"))]
     extend: Option<Word>,
-    /// The Kafka release of the nodes, whatever their image tags say: 3.9, 4.0.1, 3.7..4.1
+    /// The Kafka release or range to check against, overriding image tags: 3.9, 4.0.1, 3.7..4.1
     #[cfg_attr(test, schemars(with = "String"))]
     kafka_version: Option<Word>,
     /// Treat all nodes as one complete cluster.
     one_cluster: bool,
-    /// The purpose of the cluster.
+    /// Whether the cluster is for development or production.
     #[cfg_attr(test, schemars(with = "schema::Deployment"))]
     deployment: Option<Word>,
-    /// The lowest severity that makes the exit code 1.
+    /// The lowest severity that fails the run.
     #[cfg_attr(test, schemars(with = "schema::FailOn"))]
     fail_on: Option<Word>,
-    /// Fail on missing input that you can supply (KL903). `kraftlint changes` also fails on an edit that it cannot judge.
+    /// Fail if a check is skipped for lack of a file or value that you can supply (KL903). `kraftlint changes` also fails on edits that need manual review.
     #[cfg_attr(test, schemars(with = "bool"))]
     strict: Option<bool>,
-    /// Use only these rules: codes, names, or prefixes of codes.
+    /// Enable only these rules: codes, names, or prefixes of codes.
     #[cfg_attr(test, schemars(with = "Vec<schema::Rule>"))]
     select: Vec<Word>,
-    /// Use these rules too.
+    /// Enable these rules in addition to the selected ones.
     #[cfg_attr(test, schemars(with = "Vec<schema::Rule>"))]
     extend_select: Vec<Word>,
-    /// Do not use these rules. Of two entries, the more specific one counts.
+    /// Disable these rules. If two entries match a rule, the more specific one applies.
     #[cfg_attr(test, schemars(with = "Vec<schema::Rule>"))]
     ignore: Vec<Word>,
-    /// Require a reason in comments that ignore a finding.
+    /// Require a reason in every ignore comment.
     #[cfg_attr(test, schemars(with = "bool"))]
     require_reason: Option<bool>,
     /// The file of known findings, written by `kraftlint baseline create`.
@@ -108,10 +108,10 @@ struct Written {
     /// The severity of all findings of a rule.
     #[cfg_attr(test, schemars(with = "BTreeMap<schema::Rule, schema::Severity>"))]
     severity: BTreeMap<Word, Word>,
-    /// Rules to leave out for some files: patterns as in .gitignore, relative to this file's folder.
+    /// Rules to disable for some files: patterns as in .gitignore, relative to this file's folder.
     #[cfg_attr(test, schemars(with = "BTreeMap<String, Vec<schema::Rule>>"))]
     per_path_ignores: BTreeMap<Word, Vec<Word>>,
-    /// Rules to leave out for some nodes: patterns for the names in `kraftlint show`.
+    /// Rules to disable for some nodes: patterns for the names in `kraftlint show`.
     #[cfg_attr(test, schemars(with = "BTreeMap<String, Vec<schema::Rule>>"))]
     per_node_ignores: BTreeMap<Word, Vec<Word>>,
     /// Your own images, each with the path of its Dockerfile or the known image that it is based on. Without a tag; the registry host is optional.
@@ -147,7 +147,7 @@ struct WrittenProject {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 struct WrittenCluster {
-    /// Its name.
+    /// The name of the cluster.
     name: Option<String>,
     /// The files or folders with its nodes.
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
@@ -161,13 +161,13 @@ struct WrittenRelease {
     /// The folder with Chart.yaml.
     #[cfg_attr(test, schemars(with = "String"))]
     chart: Word,
-    /// The files on top of the chart's own values; later ones override.
+    /// Values files that override the chart's own values. Later files take precedence.
     #[serde(default)]
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
     values: Vec<Word>,
-    /// The name of the release; that of the chart if it is left out.
+    /// The release name. Defaults to the name of the chart.
     name: Option<String>,
-    /// Its namespace.
+    /// The namespace of the release.
     namespace: Option<String>,
 }
 
@@ -435,7 +435,7 @@ mod tests {
             "conf/kraftlint.toml:2: conf/missing.yml does not exist"
         );
         assert!(error("one-cluster = 3").starts_with("conf/kraftlint.toml:1: invalid type"));
-        assert!(error("kafka-version = '2.8'").contains("names no Kafka release"));
+        assert!(error("kafka-version = '2.8'").contains("is not a Kafka release"));
         assert!(!error("a = [").contains('\n'));
     }
 

@@ -16,9 +16,9 @@ pub(crate) fn files(top: &Settings) -> Vec<String> {
         let Some(file) = &settings.file else { continue };
         let extended = Vec::from_iter(extended_by(settings));
         let what = if !extended.is_empty() {
-            format!("settings, on top of {}", join_names(&extended))
+            format!("settings, extending {}", join_names(&extended))
         } else if let Some(above) = file_above(top, &file.name) {
-            format!("settings, in place of those in {above}; `extend` would keep them")
+            format!("settings, replacing those in {above}; `extend` would keep them")
         } else {
             "settings".to_owned()
         };
@@ -50,14 +50,17 @@ pub(crate) fn idle_patterns(top: &Settings) -> Vec<String> {
             let is_bare_key = || file.text.contains(&format!("\n{pattern} ="));
             if config::is_top_level(&pattern) && is_bare_key() && !fs::exists(&place) {
                 notes.push(format!(
-                    "{own}: in a table, `{pattern}` is a pattern. Move `{pattern}` above the first table"
+                    "{own}: inside a table, `{pattern}` is read as a pattern. Move `{pattern}` above the first table"
                 ));
             }
 
             let settings = nested::at(top, [place.as_str()]);
             let Some(nearest) = settings.file.as_ref().map(|nearest| &nearest.name) else { continue };
             if nearest != own && !extended_by(settings).any(|name| whole(name) == whole(own)) {
-                notes.push(format!("{own}: `{pattern}` has no effect where {nearest} counts; move it there, or set `extend` there"));
+                notes.push(format!(
+                    "{own}: `{pattern}` has no effect where {nearest} applies; move it there, or \
+                    set `extend` there"
+                ));
             }
         }
     }

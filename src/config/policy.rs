@@ -71,12 +71,13 @@ fn policy(written: &Written, document: &Document<'_>) -> Result<Policy, Failure>
     let name = written.name.get_ref();
     let is_plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     if !name.starts_with(|c: char| c.is_ascii_lowercase()) || !name.chars().all(is_plain) {
-        let why =
-            format!("the name `{name}` must be lower-case letters, digits and hyphens, such as three-copies");
+        let why = format!(
+            "the name `{name}` must be lower-case letters, digits and hyphens, such as three-replicas"
+        );
         return Err(document.wrong(&written.name, &why));
     }
     if !Code::matching(name).is_empty() {
-        return Err(document.wrong(&written.name, &format!("kraftlint has a rule called `{name}` already")));
+        return Err(document.wrong(&written.name, &format!("kraftlint already has a rule called `{name}`")));
     }
     let key = written.key.get_ref();
     if Scope::ALL.iter().all(|scope| catalog::defs(*scope, key).is_empty())
@@ -123,7 +124,7 @@ fn as_word(value: &Spanned<Value>, document: &Document<'_>) -> Result<Word, Fail
     match value.get_ref() {
         Value::String(text) => Ok(word(text.clone())),
         plain @ (Value::Boolean(_) | Value::Integer(_) | Value::Float(_)) => Ok(word(plain.to_string())),
-        _ => Err(document.wrong(&word(String::new()), "`is` takes a text, a number, true or false")),
+        _ => Err(document.wrong(&word(String::new()), "`is` takes a string, a number, true or false")),
     }
 }
 
@@ -138,7 +139,7 @@ mod tests {
             ("is = '> many'", "4: `> many` needs a number"),
             ("matches = 'a('", "4: `a(` is not a regular expression: unclosed group"),
             ("", "2: `three-copies` needs exactly one of `is`, `matches` and `not-matches`"),
-            ("is = [3]", "4: `is` takes a text, a number, true or false"),
+            ("is = [3]", "4: `is` takes a string, a number, true or false"),
             (
                 "is = '3'\nroles = ['brokr']",
                 "5: `brokr` must be one of broker, controller; did you mean `broker`?",
@@ -150,7 +151,7 @@ mod tests {
             ),
             (
                 "is = '3'\n[[policy]]\nname = 'duplicate-node-id'\nkey = 'a.b'\nis = ''",
-                "6: kraftlint has a rule called `duplicate-node-id` already",
+                "6: kraftlint already has a rule called `duplicate-node-id`",
             ),
             (
                 "is = '3'\n[[policy]]\nname = 'x'\nkey = 'log.retention.hour'\nis = ''",

@@ -14,7 +14,9 @@ pub(crate) fn versions(place: &str, text: &str) -> Result<VersionSet, Failure> {
             && !VersionSet::parse(to).is_empty()
         {
             let (from, to) = (output::plain(from.trim()), output::plain(to.trim()));
-            return Err(Failure(format!("{place}: `{from}..{to}` is upside down, write {to}..{from}")));
+            return Err(Failure(format!(
+                "{place}: `{from}..{to}` is in the wrong order; write {to}..{from}"
+            )));
         }
         if let Some(newer) = NewerRelease::parse(text.trim()) {
             return Err(Failure(format!(
@@ -26,7 +28,7 @@ pub(crate) fn versions(place: &str, text: &str) -> Result<VersionSet, Failure> {
         let all = VersionSet::all();
         let (oldest, newest) = (name(all.oldest()), name(all.newest()));
         return Err(Failure(format!(
-            "{place}: `{}` names no Kafka release from {oldest} to {newest}",
+            "{place}: `{}` is not a Kafka release from {oldest} to {newest}",
             output::plain(text)
         )));
     }

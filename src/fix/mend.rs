@@ -152,7 +152,8 @@ fn fix_together(finding: &Diagnostic, run: &Mended) -> Option<String> {
     let unsafe_fixes = if is_safe { "" } else { " --unsafe-fixes" };
     (!others.is_empty()).then(|| {
         format!(
-            "The baseline hides the same fault on {}. To fix all nodes together, add --no-baseline --select {} --fix{unsafe_fixes}.",
+            "The baseline hides the same problem on {}. To fix all nodes together, add --no-baseline --select {} \
+             --fix{unsafe_fixes}.",
             join_names(&others),
             finding.code.id()
         )
@@ -202,7 +203,7 @@ impl<'i> Mender<'i> {
             let file = mended.report.sources.file(d.primary.span.file);
             let (line, _) = file.position(d.primary.span.start);
             mended.left_out.push(format!(
-                "Left out the fix for {} at {}:{line}, because it would {harm}",
+                "Skipped the fix for {} at {}:{line}, because it would {harm}",
                 d.code.id(),
                 file.name()
             ));

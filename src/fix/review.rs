@@ -13,7 +13,8 @@ use engine::settings::{self, Detail, Settings};
 use reading::hash::HashSet;
 use reading::source::{Files, Overlay};
 
-pub(crate) const HEADING: &str = "If the cluster already runs, read this before you deploy the fixes:";
+pub(crate) const HEADING: &str =
+    "If the cluster is already deployed, read this before you roll out the fixes:";
 
 /// Reviews all fixes together. The files must not have been written yet.
 pub(crate) fn of(mended: &Mended, input: &Input) -> Option<Report> {

@@ -84,7 +84,7 @@ pub(crate) fn read(file: &str, invocation: &Invocation) -> Result<Baseline, Fail
     let text = fs::read_to_string(file).map_err(|e| match e.kind() {
         std::io::ErrorKind::NotFound => {
             let create = invocation.command(&["baseline", "create"]);
-            Failure(format!("{file}: it does not exist; {create} writes it"))
+            Failure(format!("{file}: it does not exist; {create} creates it"))
         }
         _ => Failure(format!("{file}: {e}")),
     })?;

@@ -52,7 +52,7 @@ impl Input {
     /// The same for a `copy` of the root as it was.
     pub(crate) fn before(&mut self, copy: &str) -> Result<(), String> {
         let [root] = self.roots.as_slice() else {
-            return Err("it stands for one PATH, but there are several".to_owned());
+            return Err("it can only be compared with one PATH, but several were given".to_owned());
         };
         let is_folder = Path::new(root).is_dir();
         if !if is_folder { Path::new(copy).is_dir() } else { Path::new(copy).is_file() } {
@@ -60,7 +60,7 @@ impl Input {
             return Err(format!("there is no {kind} {copy} to compare {root} with"));
         }
         if inside(copy, root).is_some() {
-            return Err(format!("{copy} contains {root}; name a copy of that folder alone"));
+            return Err(format!("{copy} contains {root}; pass a copy of only that folder"));
         }
         let allowed: Vec<&str> = self.allowed.iter().map(String::as_str).chain([copy]).collect();
         let (disk, excluded) = (DiskFiles::below(&allowed).counted(&self.reads), self.excluded.clone());

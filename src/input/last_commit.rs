@@ -12,7 +12,8 @@ use engine::rules::Revision;
 use engine::settings;
 use reading::source::{GitFiles, sparse};
 
-const SPARSE: &str = "this checkout is sparse, so findings that may come from the files that it leaves out only count if they are new";
+const SPARSE: &str = "this is a sparse checkout, so findings that the missing files could cause are only \
+                      reported if they are new";
 
 impl Input {
     /// With `--tracked`, reads the last commit if that may clear a finding of `report`. True if the files are to be checked again.

@@ -19,14 +19,16 @@ impl Input {
                 .texts
                 .lint(&files, &self.settings, |files, settings| engine::earlier(files, &roots, settings));
             if files.missing() > 0 || lacking_in(&files).is_err() {
-                self.notes.push(format!("this clone lacks files of {revision}, so its changes count as new"));
+                self.notes
+                    .push(format!("this clone lacks files of {revision}, so its changes are treated as new"));
                 continue;
             }
             self.known.merged.push(parent);
         }
 
         if !self.known.merged.is_empty() {
-            let note = "this is a merge, so the changes of the other branch count as accepted, also without a comment";
+            let note = "this is a merge, so the other branch's changes are treated as accepted, even without an \
+                        ignore comment";
             self.notes.push(note.to_owned());
         }
     }

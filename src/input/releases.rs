@@ -15,7 +15,7 @@ use engine::{homes, nested};
 use reading::hash::HashMap;
 use reading::source::Files;
 
-const SET_ASIDE: &str = "kafka-version does not count for a cluster whose release changes in the files";
+const SET_ASIDE: &str = "kafka-version does not apply to a cluster whose release changes in the files";
 
 impl Input {
     /// Prepares the settings for a comparison with the `earlier` files below `roots`.
@@ -105,8 +105,8 @@ fn about_own_tags(old: &Node, new: &Node, settings: &Settings) -> Option<String>
 
     let [was, is, set] = [was, is, set].map(VersionSet::describe);
     Some(format!(
-        "the tag of an image changes from {was} to {is}, but kafka-version says {set} for both; if the tags are \
-         releases of Kafka, remove that setting"
+        "an image tag changes from {was} to {is}, but kafka-version says {set} for both; if the tags are Kafka \
+         releases, remove that setting"
     ))
 }
 
@@ -123,8 +123,8 @@ fn about_setting(settings: &Settings, earlier: &dyn Files) -> Option<String> {
 
     let [was, is] = [was, is].map(VersionSet::describe);
     Some(format!(
-        "{}: kafka-version changes from {was} to {is}, but no other file shows that; if the nodes get another \
-         release, review that step yourself",
+        "{}: kafka-version changes from {was} to {is}, but no other file shows that; if the nodes' release \
+         really changes, review that step yourself",
         file.name
     ))
 }

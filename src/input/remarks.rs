@@ -43,7 +43,7 @@ impl Since {
         let revision = &self.revision;
         self.files.is_ahead().then(|| {
             format!(
-                "this branch is behind {revision}, so what has changed there shows as undone; to see only \
+                "this branch is behind {revision}, so the changes made there appear to be reverted; to see only \
                  your own changes, use `--since {revision}...`"
             )
         })
@@ -52,7 +52,7 @@ impl Since {
     fn staged(&self, roots: &[String], mut names: BTreeSet<String>) -> Option<String> {
         names.extend(self.files.only_in_index(roots));
         names.retain(|name| self.files.is_staged_differently(name));
-        about(names, "what is staged differs from the work tree, and only the work tree was checked")
+        about(names, "the staged version differs from the work tree, and only the work tree was checked")
     }
 
     fn moved_out(&self, roots: &[String], earlier: &BTreeSet<String>) -> Option<String> {
@@ -74,14 +74,11 @@ impl Since {
                 left_out.filter(|name| !later.contains(name)),
                 "changed outside this sparse checkout; to compare it, add its folder with `git sparse-checkout add`",
             ),
-            about(
-                ignored,
-                "not in git, so an edit there cannot be seen; `--before DIR` compares with a copy",
-            ),
-            about(untracked, "not in git, and taken to be new; `git add` confirms that"),
+            about(ignored, "not in git, so edits cannot be detected; `--before DIR` compares with a copy"),
+            about(untracked, "not in git, so assumed to be new; use `git add` to confirm that"),
             about(
                 later.iter().filter(|name| self.files.is_filtered(name)).cloned(),
-                "in Git LFS or git-crypt, so an edit there is only seen once it is staged",
+                "in Git LFS or git-crypt, so edits are only detected once they are staged",
             ),
             about(
                 self.files.unread_submodules(roots),

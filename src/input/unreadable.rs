@@ -36,8 +36,8 @@ struct Unread {
 impl Unread {
     fn on_disk(name: String, why: ReadError) -> Unread {
         let remedy = match why {
-            ReadError::TooLarge(_) => "if it is not for Kafka, leave it out with --exclude",
-            _ => "make it readable, or leave it out with --exclude",
+            ReadError::TooLarge(_) => "if it is not for Kafka, skip it with --exclude",
+            _ => "make it readable, or skip it with --exclude",
         };
         Unread { name, when: String::new(), why, remedy: remedy.to_owned() }
     }

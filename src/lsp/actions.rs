@@ -145,7 +145,7 @@ fn fix_all(editor: &Editor, check: &Check, file: FileId) -> Option<CodeAction> {
     let plan = fix::plan_for(&check.report, false, is_own);
     let edits: Vec<_> = plan.files.into_iter().flat_map(|(_, edits)| edits).collect();
     (!edits.is_empty()).then(|| CodeAction {
-        title: "Apply all safe fixes of kraftlint".to_owned(),
+        title: "Apply all safe kraftlint fixes".to_owned(),
         kind: Some(CodeActionKind::Custom(FIX_ALL.into())),
         edit: Some(editor.changes(&check.report.sources, &edits)),
         ..CodeAction::default()

@@ -175,7 +175,7 @@ impl Place<'_> {
             }
             "node.id" | "broker.id" => {
                 let is_free = |id: &i32| !self.others.iter().any(|node| node.id() == Some(*id));
-                (1..).find(is_free).iter().for_each(|id| add(&id.to_string(), "the first id that is free"));
+                (1..).find(is_free).iter().for_each(|id| add(&id.to_string(), "the first free id"));
             }
             _ => {}
         }

@@ -41,7 +41,7 @@ pub(super) fn prepare(cursor: &Cursor<'_>) -> Option<PrepareRenameResult> {
 /// The changes that call it `new`, or why that is not possible.
 pub(super) fn rename(cursor: &Cursor<'_>, new: &str) -> Result<WorkspaceEdit, String> {
     let new = new.trim();
-    let found = found(cursor).ok_or("only the id of a node and the name of a listener can be renamed")?;
+    let found = found(cursor).ok_or("only node ids and listener names can be renamed")?;
     if written_here(cursor, found.name).is_none() {
         return Err("a template fills this in; rename the value of its variable".to_owned());
     }
@@ -56,7 +56,7 @@ pub(super) fn rename(cursor: &Cursor<'_>, new: &str) -> Result<WorkspaceEdit, St
             let span = cursor.sources().origin(place.span());
             let file = cursor.sources().file(span.file);
             return Err(format!(
-                "{}:{} has only a part of it, or an escape; change it there by hand",
+                "{}:{} contains only part of the value, or an escape sequence; change it there by hand",
                 file.name(),
                 file.position(span.start).0
             ));
@@ -111,7 +111,8 @@ fn ids<'s>(
     only: Option<&'s Node>,
     new: &str,
 ) -> Result<Vec<Slice<'s>>, String> {
-    let new: i32 = new.parse().ok().filter(|id| *id >= 0).ok_or("a node id is a whole number, 0 or more")?;
+    let new: i32 =
+        new.parse().ok().filter(|id| *id >= 0).ok_or("a node id must be a whole number, 0 or more")?;
     if let Some(other) = cluster.iter().find(|node| node.id() == Some(new) && new != id) {
         return Err(format!("{} already has the id {new}", other.name));
     }
@@ -141,7 +142,7 @@ fn ids<'s>(
 fn listeners<'s>(cluster: &[&'s Node], old: &str, new: &str) -> Result<Vec<Slice<'s>>, String> {
     let is_part = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.');
     if new.is_empty() || !new.chars().all(is_part) {
-        return Err("the name of a listener has letters, digits, `_`, `-` and `.`".to_owned());
+        return Err("a listener name may only contain letters, digits, `_`, `-` and `.`".to_owned());
     }
 
     let is_taken =

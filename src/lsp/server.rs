@@ -162,9 +162,11 @@ impl<'a> Server<'a> {
         match (self.state, method) {
             (State::New, "initialize") => return Ok(Ok(self.initialize(&params))),
             (State::New, _) => {
-                return Ok(Err((Fault::NotInitialized, "`initialize` comes first".to_owned())));
+                return Ok(Err((Fault::NotInitialized, "`initialize` must be the first request".to_owned())));
             }
-            (State::Over, _) => return Ok(Err((Fault::InvalidRequest, "the session is over".to_owned()))),
+            (State::Over, _) => {
+                return Ok(Err((Fault::InvalidRequest, "the server has been shut down".to_owned())));
+            }
             (State::Running, "shutdown") => {
                 self.state = State::Over;
                 return Ok(Ok(Value::Null));
@@ -191,7 +193,7 @@ impl<'a> Server<'a> {
             }),
             "codeAction/resolve" => parsed::<CodeAction>(params)
                 .map(|action| json!(actions::resolve(&self.editor, |name| self.check_of(name), action))),
-            _ => Err((Fault::MethodNotFound, format!("kraftlint does not know `{method}`"))),
+            _ => Err((Fault::MethodNotFound, format!("kraftlint does not support `{method}`"))),
         })
     }
 
@@ -429,7 +431,8 @@ impl<'a> Server<'a> {
 /// If `output` cannot be written.
 pub(crate) fn crash(output: &mut dyn Write, why: &str) -> io::Result<()> {
     let text = format!(
-        "kraftlint stopped because of a mistake in it: {why}. Your files are not changed. Restart it in the editor, and please report this."
+        "kraftlint stopped because of an internal error: {why}. Your files were not changed. Restart the \
+         language server, and please report this."
     );
     message::write(output, &message::call(None, "window/showMessage", json!({ "type": 1, "message": text })))
 }

@@ -10,7 +10,7 @@ use reading::text::HOLE;
 /// The lines for `changes` between the files `before` and `after`. A value that may be a secret is only reported as changed.
 pub(crate) fn changes(changes: &[Change], before: &Sources, after: &Sources) -> Vec<String> {
     if changes.is_empty() {
-        return vec!["The fixes change no effective value".to_owned()];
+        return vec!["The fixes do not change any effective value".to_owned()];
     }
 
     let (before, after) = (Views::new(before), Views::new(after));

@@ -89,7 +89,7 @@ fn yaml(
     let views = Views::new(sources);
     if let Some((message, span)) = &resolved.refused {
         let place = span.map_or_else(String::new, |s| format!("{}: ", views.place(s)));
-        return writeln!(out, "# {place}Compose refuses this: {}", plain(&views.said_of(message, *span)));
+        return writeln!(out, "# {place}Compose rejects this: {}", plain(&views.said_of(message, *span)));
     }
     for gap in not_seen(resolved) {
         writeln!(

@@ -54,10 +54,13 @@ impl Patch {
     /// What to know before applying it.
     pub(crate) fn note(&self) -> Option<&'static str> {
         if self.has_stars {
-            return Some("kraftlint: stars hide what may be secret, so this diff is not a patch; use --fix");
+            return Some(
+                "kraftlint: possible secrets are masked with asterisks, so this diff cannot be applied \
+                         as a patch; use --fix",
+            );
         }
         self.lacks_context.then_some(
-            "kraftlint: lines that may have secrets are left out, so `git apply` needs --unidiff-zero",
+            "kraftlint: lines that may contain secrets are omitted, so `git apply` needs --unidiff-zero",
         )
     }
 

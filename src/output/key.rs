@@ -553,7 +553,7 @@ fn spoken_of(key: &str, page: &Page<'_>, out: &mut String) {
     if found.is_empty() {
         return;
     }
-    page.heading(out, "Rules that mention it");
+    page.heading(out, "Related rules");
     let width = found.iter().map(|m| m.name.len()).max().unwrap_or(0);
     for meta in found {
         page.row(out, 2, &format!("{}  {:width$}", meta.id, meta.name), width + 7, meta.summary);

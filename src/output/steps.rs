@@ -53,16 +53,19 @@ pub(super) fn how_to_accept<'d>(
 
     let mut sentences = Vec::new();
     if let Some(first) = others.first() {
-        sentences.push(format!("Once a change is safe, {}.", write_comment(first, sources)));
+        sentences
+            .push(format!("To accept a change after making it safe, {}.", write_comment(first, sources)));
     }
     if let Some(first) = deletions.first().and_then(|finding| finding.deletion.as_ref()) {
         let (line, list) = (first.line("REASON"), plain(&first.list));
-        sentences
-            .push(format!("Once a deletion is safe, add the line `{}` to the file {list}.", plain(&line)));
+        sentences.push(format!(
+            "To accept a deletion after making it safe, add the line `{}` to the file {list}.",
+            plain(&line)
+        ));
     }
     if deletions.len() > 1 {
         let rules = distinct(deletions.iter().map(|finding| finding.code.id())).join(",");
-        sentences.push(format!("To write a line for each, run {}.", invocation.accept(&rules)));
+        sentences.push(format!("To add a line for each deletion, run {}.", invocation.accept(&rules)));
     }
     if let Some(gap) = failing.iter().find(|d| d.code == Code::KL903 && d.severity == Severity::Error) {
         sentences.push(how_to_accept_gap(gap, sources, invocation));
@@ -74,15 +77,15 @@ pub(super) fn how_to_accept<'d>(
 fn write_comment(finding: &Diagnostic, sources: &Sources) -> String {
     let words = format!("kraftlint: ignore[{}] REASON", finding.code.id());
     if template::is_jinja(sources.file(finding.primary.span.file)) {
-        return format!("write `{{# {words} #}}` above its line, without an indent");
+        return format!("write `{{# {words} #}}` above the reported line, without indentation");
     }
-    format!("write `# {words}` above its line")
+    format!("write `# {words}` above the reported line")
 }
 
 fn how_to_accept_gap(gap: &Diagnostic, sources: &Sources, invocation: &Invocation) -> String {
     let action = if invocation.has_baseline { "update" } else { "create" };
     format!(
-        "To accept a gap, {}. If its file has no such comments, use {}.",
+        "To accept a skipped check, {}. If the file does not support comments, use {}.",
         write_comment(gap, sources),
         invocation.command(&["baseline", action, "--strict"])
     )

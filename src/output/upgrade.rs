@@ -25,7 +25,7 @@ pub fn write(upgrade: &Upgrade, options: &Options, out: &mut dyn io::Write) -> i
         set.lines(&mut text, 2, &format!("{} {from}", join_names(&names)));
     }
     for (kind, title) in [
-        (Kind::Refused, "Would be refused"),
+        (Kind::Refused, "Would be rejected"),
         (Kind::Lost, "Would no longer be read"),
         (Kind::Found, "Other new findings"),
         (Kind::Deprecated, "Would be deprecated"),
@@ -116,7 +116,7 @@ impl Set<'_> {
         if all.is_empty() {
             return;
         }
-        self.heading(out, "New defaults of settings that are not set", all.len());
+        self.heading(out, "Changed defaults of settings that you have not set", all.len());
         for new in all {
             let value = |value: Option<&str>| value.map_or("none".to_owned(), |v| shown(new.key, v));
             _ = writeln!(out, "  {}", self.painted(BOLD, new.key));

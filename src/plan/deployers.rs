@@ -30,7 +30,7 @@ pub(super) fn doubts<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> BTreeMa
             Edit::Open => place.to_string(),
         };
         let doubt = format!(
-            "{place_to_review}: no rule checks what this change to {key} does, so review it yourself"
+            "{place_to_review}: kraftlint cannot evaluate the change to {key}, so review it yourself"
         );
         doubts.entry(place.file.clone()).or_insert(doubt);
     }

@@ -65,7 +65,7 @@ fn starts_otherwise(pair: &Pair<'_, '_>) -> bool {
 fn other_namespace(old: Side<'_, '_>, new: Side<'_, '_>) -> Option<String> {
     let moved =
         deployer::moved(deployer::placed(old.model(), old.node)?, deployer::placed(new.model(), new.node)?)?;
-    Some(format!("the steps leave out the move from the namespace {} to {}", moved.from, moved.to))
+    Some(format!("the steps do not cover the move from the namespace {} to {}", moved.from, moved.to))
 }
 
 /// Why the node may have settings that the files do not show.
@@ -137,7 +137,7 @@ pub(super) fn about_tools(before: &Snapshot<'_>, after: &Snapshot<'_>) -> Vec<St
     let places = BTreeSet::from_iter(new.map(|tool| Place::of(after.sources(), tool.call.span)));
     places
         .iter()
-        .map(|place| format!("{place}: a new command deletes messages, and no rule checks which"))
+        .map(|place| format!("{place}: a new command deletes messages, and kraftlint cannot tell which ones"))
         .collect()
 }
 

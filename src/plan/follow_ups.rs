@@ -19,5 +19,8 @@ pub(super) fn last_step(findings: &[&Diagnostic]) -> Option<String> {
     if keys.is_empty() {
         return None;
     }
-    Some(format!("Follow the help of KL965, so that the change of {} takes effect.", join_names(&keys)))
+    Some(format!(
+        "Follow the instructions for KL965, so that the change to {} takes effect.",
+        join_names(&keys)
+    ))
 }

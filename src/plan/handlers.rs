@@ -12,7 +12,8 @@ use engine::subject::{Route, Subject};
 use reading::hash::HashSet;
 use reading::source::Span;
 
-const ONLY_FOR_HANDLER: &str = "Kafka gets the same settings, but Ansible sees a change and restarts it.";
+const ONLY_FOR_HANDLER: &str =
+    "Kafka's settings do not change, but Ansible detects a change and restarts Kafka.";
 
 /// The handlers that restart the nodes of one cluster in this change.
 #[derive(Default)]

@@ -16,7 +16,7 @@ use reading::source::{FileId, Span};
 use reading::text::Text;
 
 /// Source: `VolumeHash` in Compose's `pkg/compose/hash.go`.
-const MAY_RECREATE_VOLUME: &str = "the definition of a volume changes, so Compose offers to recreate the volume, \
+const MAY_RECREATE_VOLUME: &str = "a volume's definition changes, so Compose will offer to recreate the volume, \
     which erases its data; answer no, and do not pass --yes";
 
 /// Comes after all other comparisons, so that it does not repeat what they have found.
@@ -73,10 +73,10 @@ pub(super) fn compare<'r>(pair: &mut Pair<'_, 'r>, comparison: &Comparison<'_, '
 
 fn recreation(side: Side<'_, '_>) -> Difference {
     let (key, why) = match side.is_in_kubernetes() {
-        true => ("pod template", "Kafka gets the same settings, but Kubernetes replaces the pods."),
+        true => ("pod template", "Kafka's settings do not change, but Kubernetes replaces the pods."),
         false => (
             "service definition",
-            "Kafka gets the same settings, but the next `docker compose up -d` recreates the container.",
+            "Kafka's settings do not change, but the next `docker compose up -d` recreates the container.",
         ),
     };
     Difference { why: vec![why], ..Difference::new(Kind::Runtime, Subject::Definition(key), None) }
@@ -90,7 +90,7 @@ fn may_be_refused(changed: &Changed<'_>) -> Option<String> {
         return None;
     }
     Some(format!(
-        "Kubernetes refuses {} unless it has chosen the same value; check with `kubectl apply --dry-run=server`",
+        "Kubernetes rejects {} unless it already chose the same value; check with `kubectl apply --dry-run=server`",
         changed.difference.key
     ))
 }

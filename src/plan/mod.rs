@@ -49,7 +49,7 @@ pub(crate) use difference::{Difference, Kind, Shown, Values};
 pub(crate) use nodes::SharedDifference;
 pub(crate) use rollout::{Rollout, Step, Verdict};
 
-const NOT_COMPARED: &str = "does not parse in one of the revisions, so its nodes were not compared";
+const NOT_COMPARED: &str = "cannot be parsed in one of the revisions, so its nodes were not compared";
 
 /// The plan for all clusters.
 pub(crate) struct Plan<'r> {
@@ -220,8 +220,5 @@ fn switched_off(before: &Revision, after: &Revision) -> Option<String> {
     if codes.is_empty() {
         return None;
     }
-    Some(format!(
-        "the verdict leaves out new findings of rules that are switched off: {}",
-        join_names(&codes)
-    ))
+    Some(format!("the verdict ignores new findings from disabled rules: {}", join_names(&codes)))
 }

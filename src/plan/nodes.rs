@@ -129,7 +129,7 @@ impl<'r> Nodes<'r> {
             return None;
         }
         let keys = join_names(&Vec::from_iter(&self.not_understood));
-        Some(format!("no rule checks what this change to {keys} does, so review it yourself"))
+        Some(format!("kraftlint cannot evaluate the change to {keys}, so review it yourself"))
     }
 
     /// Why there may be more differences: `kafka-1 and kafka-2: an unknown image may add settings`.

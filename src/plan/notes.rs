@@ -14,13 +14,13 @@ use reading::sort::distinct;
 pub(super) fn on_order(nodes: &Nodes<'_>, steps: &[Step<'_>]) -> Vec<String> {
     let mut notes = Vec::new();
     if nodes.restarts.len() > 1 {
-        notes.push("Take one node at a time.");
+        notes.push("Restart one node at a time.");
     }
     if steps.first().is_some_and(|step| step.action == Action::Start) {
         notes.push("New controllers start first, so that the others find a majority when they restart.");
     }
     if nodes.restarts.iter().filter(|node| node.is_controller()).count() > 1 {
-        notes.push("Of the controllers, restart the active one last if you can: that saves elections.");
+        notes.push("If you can, restart the active controller after the other controllers, to avoid extra elections.");
     }
     notes.into_iter().map(str::to_owned).collect()
 }
@@ -28,17 +28,18 @@ pub(super) fn on_order(nodes: &Nodes<'_>, steps: &[Step<'_>]) -> Vec<String> {
 /// Why all nodes stop if the only voter gets another metadata directory.
 pub(super) fn on_moved_voter(cluster: Transition<'_>) -> &'static str {
     if cluster.earlier().nth(1).is_none() {
-        return "The node gets another metadata directory.";
+        return "The node's metadata directory changes.";
     }
-    "The only voter gets another metadata directory. In a rolling restart, different metadata logs could meet and \
-     damage each other."
+    "The only voter's metadata directory changes. During a rolling restart, nodes with different metadata logs \
+     could connect and corrupt each other's metadata."
 }
 
 /// Why there is no restart order if half or more of several voters get another metadata directory.
 pub(super) fn on_moved_quorum(nodes: &Nodes<'_>) -> Vec<String> {
     let mut notes = vec![
-        "Half of the voters or more get another metadata directory, and the files cannot show which directories hold \
-         the cluster. A restart could damage its data or set it back in time, so this plan has no restart order.",
+        "The metadata directory changes on at least half of the voters, and the files do not show which \
+         directories hold the cluster's data. A restart could corrupt that data or roll it back, so this plan \
+         has no restart order.",
         "If the cluster already runs with the new files, skip these steps.",
     ];
     if !nodes.added.is_empty() || !nodes.removed.is_empty() {
@@ -54,26 +55,26 @@ fn is_alone(nodes: &Nodes<'_>) -> bool {
 pub(super) fn on_outages(nodes: &Nodes<'_>, of_steps: &[Vec<Outage>]) -> Vec<String> {
     let outages = distinct(of_steps.iter().flatten().copied());
     if is_alone(nodes) && outages.contains(&Outage::Brokers) {
-        return vec!["There is only one node, so clients are down while it restarts.".to_owned()];
+        return vec!["There is only one node, so the cluster is unavailable while it restarts.".to_owned()];
     }
 
     let controllers = nodes.kept.iter().filter(|node| node.is_controller()).count();
     let sentence = |outage| {
         match outage {
-        Outage::Brokers => "Clients are down while no broker runs.".to_owned(),
+        Outage::Brokers => "The cluster is unavailable to clients while no broker is up.".to_owned(),
         Outage::Quorum if controllers < 3 => {
             "With fewer than three controllers, the quorum is down while one of them restarts.".to_owned()
         }
-        Outage::Quorum => "The workloads restart at the same time, so the quorum is down meanwhile.".to_owned(),
+        Outage::Quorum => "The workloads restart at the same time, so the quorum is down during the restart.".to_owned(),
         Outage::Replicas { factor: 1, .. } => {
-            "Topics with one replica, the default here, are offline while their broker restarts.".to_owned()
+            "Topics with one replica (the default here) are offline while their broker restarts.".to_owned()
         }
         Outage::Replicas { factor, needed } if factor == needed => format!(
-            "Topics with {factor} replicas, the default here, need all of them in sync: writes with acks=all \
+            "Topics with {factor} replicas (the default here) need all of them in sync: writes with acks=all \
              fail while a broker restarts."
         ),
         Outage::Replicas { .. } => {
-            "Brokers of several workloads restart at the same time, so writes with acks=all may fail meanwhile."
+            "Brokers of several workloads restart at the same time, so writes with acks=all may fail during the restart."
                 .to_owned()
         }
     }
@@ -104,7 +105,7 @@ pub(super) fn on_topics(model: &Model, cluster: Option<&Cluster>, nodes: &Nodes<
         return None;
     }
     let names = join_names(&Vec::from_iter(names));
-    Some(format!("Writes to {names} fail while a broker restarts, because no replica is spare."))
+    Some(format!("Writes to {names} fail while a broker restarts, because every replica must be in sync."))
 }
 
 /// The topics of the saved state that stop, step by step.
@@ -124,7 +125,7 @@ pub(super) fn on_real_topics(cluster: Transition<'_>, nodes: &Nodes<'_>, steps: 
     }
     if notes.len() > MOST {
         notes.truncate(MOST);
-        notes.push("Later steps stop topics too; --format json lists them all.".to_owned());
+        notes.push("Later steps also interrupt topics; --format json lists them all.".to_owned());
     }
     notes
 }
@@ -153,7 +154,7 @@ pub(super) fn on_temporary_data(
         return None;
     }
     Some(format!(
-        "No persistent disk has the data of {}, so a new container may start empty.",
+        "The data of {} is not on a persistent disk, so a new container may start empty.",
         join_names(&names)
     ))
 }

@@ -7,10 +7,10 @@ use engine::cluster::storage::disks::has_guessed_name;
 use engine::effective::Value;
 use engine::subject::Subject;
 
-const PROJECT: &str = "the files do not show that the Compose project keeps its name, and with another one a node may \
-                       start empty; look the name up with `docker compose ls` on each host";
-const VOLUME: &str = "the files do not show that the data volume keeps its name, and with another one a node starts \
-                      empty; look the name up with `docker volume ls` on each host";
+const PROJECT: &str = "the Compose project's name may change, in which case a node may start without its data; \
+                       check the name with `docker compose ls` on each host";
+const VOLUME: &str = "the data volume's name may change, in which case a node starts without its data; check the \
+                      name with `docker volume ls` on each host";
 
 pub(super) fn compare(pair: &mut Pair<'_, '_>) {
     let [Some(old), Some(new)] = [pair.old, pair.new].map(|side| ProjectName::of(side.model(), side.node))

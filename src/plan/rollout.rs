@@ -96,7 +96,7 @@ impl Planner<'_> {
         let Some(refusal) = rolling.refusals.first().filter(|_| !can_connect) else {
             return self.follow_order(rolling.steps);
         };
-        let why = format!("A rolling restart fails: {refusal}.");
+        let why = format!("A rolling restart would fail: {refusal}.");
         if full_stop_helps {
             return self.stop_all(why);
         }
@@ -114,7 +114,7 @@ impl Planner<'_> {
         rollout.instructions = self.instructions().compare_directories(self.cluster);
         rollout.instructions.extend(follow_ups::last_step(&self.findings.reported));
         if self.has_repair() {
-            rollout.notes.push("Also follow the help of KL975.".to_owned());
+            rollout.notes.push("Also follow the instructions for KL975.".to_owned());
         }
         rollout
     }
@@ -133,7 +133,7 @@ impl Planner<'_> {
 
         let mut objections = Vec::new();
         if !is_only_repair {
-            objections.push(format!("Follow the help of {}.", join_names(&Vec::from_iter(codes))));
+            objections.push(format!("Follow the instructions for {}.", join_names(&Vec::from_iter(codes))));
         }
         // Nodes may only seem to be removed, because their file is broken.
         if has_errors(&self.findings.reported) || (self.has_broken_file && !self.nodes.removed.is_empty()) {
@@ -156,7 +156,8 @@ impl Planner<'_> {
 
         let mut rollout = self.with_steps(Verdict::StopAll, &steps, &outages);
         rollout.steps.iter_mut().for_each(|step| step.stops_clients = true);
-        rollout.notes = vec![why, "Clients are down until all nodes have started again.".to_owned()];
+        rollout.notes =
+            vec![why, "The cluster is unavailable to clients until all nodes have started again.".to_owned()];
         rollout.notes.extend(notes::on_temporary_data(self.cluster, &self.order, &steps));
         rollout
     }
@@ -207,7 +208,10 @@ impl Planner<'_> {
                 step.action == Action::Restart && (controllers > 1 || (controllers == 1 && is_small));
             if outages.contains(&Outage::Quorum) && !is_usual {
                 let names = Vec::from_iter(step.latest().map(Node::title));
-                return Some(format!("The voters have no majority at the step for {}.", join_names(&names)));
+                return Some(format!(
+                    "The quorum would lose its majority during the step for {}.",
+                    join_names(&names)
+                ));
             }
         }
         None
@@ -276,11 +280,11 @@ fn manual_steps(mut notes: Vec<String>) -> Rollout {
 
 fn repair(can_roll: bool) -> Rollout {
     if !can_roll {
-        return manual_steps(vec!["Follow the help of KL961 and KL975.".to_owned()]);
+        return manual_steps(vec!["Follow the instructions for KL961 and KL975.".to_owned()]);
     }
 
-    let note = "If these nodes have never run, just apply the files. Otherwise follow the help of KL975, and \
-                then, once all nodes are up, update any other changed nodes one at a time.";
+    let note = "If these nodes have never run, just apply the files. Otherwise follow the instructions for \
+                KL975. Then, once all nodes are up, update any other changed nodes one at a time.";
     Rollout { are_files_right: true, ..without_steps(Verdict::ManualSteps, vec![note.to_owned()]) }
 }
 

@@ -17,8 +17,8 @@ pub(super) fn doubt(nodes: &Nodes<'_>) -> Option<String> {
         return None;
     }
     Some(
-        "the key stores and the trust stores change together; with another certificate authority, old and new \
-         nodes refuse each other, so first roll out trust stores that have both"
+        "the key stores and the trust stores change together; if the certificate authority changes, old and new \
+         nodes reject each other, so first roll out trust stores that contain both authorities"
             .to_owned(),
     )
 }

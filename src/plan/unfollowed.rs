@@ -157,9 +157,9 @@ fn without_their_options<'r>(new: Vec<&'r Line>, old: &[&Line]) -> Vec<&'r Line>
 fn effect(reason: Reason) -> &'static str {
     match reason {
         Reason::RunsCompose => "affects how Compose runs Kafka",
-        Reason::NamesData => "names a data directory of Kafka",
-        Reason::CallsRemoval => "calls a task that can delete the volumes or the data of Kafka",
-        Reason::SetsVariable => "sets a variable that Kafka uses, for a start that kraftlint does not know",
-        Reason::LongValue => "uses variables that add more than the 300 characters that kraftlint follows",
+        Reason::NamesData => "refers to a Kafka data directory",
+        Reason::CallsRemoval => "calls a task that can delete Kafka's volumes or data",
+        Reason::SetsVariable => "sets a variable that Kafka uses, for a command that kraftlint cannot follow",
+        Reason::LongValue => "uses variables that expand beyond kraftlint's limit of 300 characters",
     }
 }

@@ -34,7 +34,7 @@ pub(super) fn preview(input: &Input, fingerprints: &str, files: &[File]) -> Resu
     if mended.fixed == 0 {
         let why = notes.into_iter().next();
         return Err(Failure(why.unwrap_or_else(|| {
-            "This fix cannot be applied. Follow the finding's help instead.".to_owned()
+            "This fix cannot be applied. Follow the finding's help text instead.".to_owned()
         })));
     }
 

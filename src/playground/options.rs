@@ -20,9 +20,9 @@ pub(super) fn notes(report: &Report) -> String {
 fn replacement(option: ProgramOption) -> (&'static str, &'static str) {
     match option {
         ProgramOption::Env => {
-            ("`--env`", "add a .env beside the compose file, or write the value in place of the variable")
+            ("`--env`", "add a .env next to the compose file, or write the value in place of the variable")
         }
-        ProgramOption::Render => ("`--render`", "install the kraftlint program for that"),
+        ProgramOption::Render => ("`--render`", "install kraftlint to use it"),
         ProgramOption::Exclude => ("`--exclude`", "remove the file"),
         ProgramOption::KafkaVersion => ("`--kafka-version`", "pick the release in the menu at the top"),
         ProgramOption::OneCluster => ("`--one-cluster`", "add a file with `one-cluster = true`"),

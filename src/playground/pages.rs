@@ -9,22 +9,13 @@ use crate::output::capital;
 use crate::output::xml::text;
 use crate::pages;
 use engine::diagnostic::Code;
-use engine::report::FoundingCheck;
-
-const EXAMPLES: [(FoundingCheck, Code); 6] = [
-    (FoundingCheck::NodeIds, Code::KL101),
-    (FoundingCheck::Voters, Code::KL116),
-    (FoundingCheck::ClusterId, Code::KL130),
-    (FoundingCheck::ControllerPort, Code::KL240),
-    (FoundingCheck::MessageSizes, Code::KL401),
-    (FoundingCheck::ControllerListener, Code::KL216),
-];
+use engine::diagnostic::themes::FOUNDING_RULES;
 
 /// That of the README, then the wrong files on the page of each founding check.
 pub(super) fn examples() -> Vec<Value> {
     let hosts = Vec::from_iter(THREE_HOSTS.iter().filter(|(name, _)| name.ends_with(".yml")));
     let mut examples = vec![json!({ "title": "Three hosts", "files": hosts })];
-    for (check, code) in EXAMPLES {
+    for (check, code) in FOUNDING_RULES {
         let blocks = section(code, "Wrong").split("```").skip(1).step_by(2);
         let files = Vec::from_iter(blocks.filter_map(|block| file_of(block)?.split_once('\n')));
         examples.push(json!({ "title": capital(&check.title()), "files": files }));
@@ -33,7 +24,7 @@ pub(super) fn examples() -> Vec<Value> {
 }
 
 pub(super) fn page(code: Code) -> String {
-    let note = "<p class=\"note\">The options and commands of kraftlint on this page need the program.</p>";
+    let note = "<p class=\"note\">To use the options and commands on this page, install kraftlint.</p>";
     format!("<h1>{} {}</h1>{}{note}", code.id(), code.name(), html(&pages::page(code)))
 }
 

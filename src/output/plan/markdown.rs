@@ -42,7 +42,7 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
         let command = tame(&command, Audience::People);
         let room = LONGEST.saturating_sub(command.len());
         text.truncate(text.bytes().take(room).rposition(|byte| byte == b'\n').unwrap_or(0));
-        text += &format!("\n\n**The rest is left out here**: a comment has no room for it. Run {command}.\n");
+        text += &format!("\n\n**The plan is too long for a comment.** To see the rest, run {command}.\n");
     }
     out.write_all(text.as_bytes())
 }
@@ -62,7 +62,7 @@ fn cluster(cluster: &Cluster<'_>, titles: &Titles<'_>, findings: Vec<String>, ou
     }
     list("Findings", findings.into_iter(), out);
     list(
-        "Accepted by a comment",
+        "Accepted with an ignore comment",
         cluster.findings.accepted.iter().map(|d| bullet(&format!("{}: {}", d.code.id(), d.message))),
         out,
     );
@@ -71,7 +71,7 @@ fn cluster(cluster: &Cluster<'_>, titles: &Titles<'_>, findings: Vec<String>, ou
         let all = cluster.nodes.shared_differences(kinds);
         list(title, all.iter().map(|one| difference(one, &on(&one.nodes, cluster))), out);
     }
-    list("Unknown", cluster.unknown.iter().map(|gap| bullet(gap)), out);
+    list("Needs review", cluster.unknown.iter().map(|gap| bullet(gap)), out);
 }
 
 /// `text` after the `mark` of a list, with a block of code for each command.

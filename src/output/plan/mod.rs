@@ -25,7 +25,7 @@ pub(crate) use text::write as text;
 
 /// The lists of differences, in their order.
 const SECTIONS: [(&str, &[Kind]); 4] = [
-    ("What runs", &[Kind::Count, Kind::Runtime]),
+    ("Deployment", &[Kind::Count, Kind::Runtime]),
     ("Settings", &[Kind::Setting]),
     ("Variables", &[Kind::Variable]),
     ("New defaults", &[Kind::Default]),
@@ -39,7 +39,7 @@ const MOST_PLACES: usize = 1;
 fn verdict(verdict: Verdict, is_certain: bool) -> String {
     let words = match verdict {
         Verdict::Nothing if !is_certain => {
-            return "needs review: kraftlint cannot judge this edit".to_owned();
+            return "needs review: kraftlint cannot evaluate this change".to_owned();
         }
         Verdict::Nothing => "nothing to do",
         Verdict::NoRestart => "no restart",
@@ -72,7 +72,7 @@ fn heading(cluster: &Cluster<'_>, titles: &Titles<'_>) -> String {
     );
     let size = match (before, after) {
         (0, _) => "new".to_owned(),
-        (_, 0) => "no longer in the files".to_owned(),
+        (_, 0) => "removed from the files".to_owned(),
         _ if before == after => count(after, "node"),
         _ => format!("from {before} to {}", count(after, "node")),
     };
@@ -145,7 +145,7 @@ fn shortened<'r>(
     let number = count(named.len(), "new finding");
     let has_hints = named.iter().any(|fault| fault.first.severity == Severity::Info);
     let check = plan.invocation.command(if has_hints { &["check", "--hints"] } else { &["check"] });
-    (printed, Some(format!("{number}: {}. For the details, run {check}.", rules.join(", "))))
+    (printed, Some(format!("{number}: {}. For details, run {check}.", rules.join(", "))))
 }
 
 /// Says where the steps are that a brief plan leaves out.
@@ -156,8 +156,8 @@ fn how_to_see_steps(plan: &Plan<'_>) -> Option<String> {
 /// Says how to accept an edited command that no rule can judge.
 fn how_to_record_review(plan: &Plan<'_>) -> Option<String> {
     Some(format!(
-        "With `strict`, an edit that is not compared fails the run. Once you have reviewed an edited command, write `{}` \
-         above it, or where it was.",
+        "With `strict`, an edit that kraftlint cannot evaluate fails the run. After reviewing a changed command, \
+         add `{}` above it. For a removed command, add the comment in its place.",
         plan.review_comment.as_ref()?
     ))
 }
@@ -165,12 +165,12 @@ fn how_to_record_review(plan: &Plan<'_>) -> Option<String> {
 /// What is said in place of the clusters that stay as they are.
 fn quiet(plan: &Plan<'_>) -> Option<String> {
     match plan.clusters.iter().filter(|cluster| cluster.is_quiet()).count() {
-        0 if plan.clusters.is_empty() => Some("Neither revision has a Kafka node.".to_owned()),
+        0 if plan.clusters.is_empty() => Some("No Kafka nodes were found in either revision.".to_owned()),
         0 => None,
-        n if n < plan.clusters.len() => Some(format!("No change in {}.", count(n, "other cluster"))),
+        n if n < plan.clusters.len() => Some(format!("No changes to {}.", count(n, "other cluster"))),
         n => {
             let nodes = plan.clusters.iter().map(|cluster| cluster.nodes.kept.len()).sum();
-            Some(format!("No change in {} with {}.", count(n, "cluster"), count(nodes, "node")))
+            Some(format!("No changes to {} with {}.", count(n, "cluster"), count(nodes, "node")))
         }
     }
 }

@@ -55,7 +55,7 @@ impl<'r> Screen<'_, 'r> {
         }
 
         if !plan.findings.is_empty() {
-            self.title(BOLD, "Other files")?;
+            self.title(BOLD, "Findings in other files")?;
             self.findings(&plan.findings)?;
         }
         self.list("Not compared", &plan.unknown)?;
@@ -90,9 +90,9 @@ impl<'r> Screen<'_, 'r> {
         self.changes(cluster, names)?;
         self.findings(&cluster.findings.reported)?;
         let accepted = cluster.findings.accepted.iter().map(|d| format!("{}: {}", d.code.id(), d.message));
-        self.list("Accepted by a comment", &Vec::from_iter(accepted))?;
+        self.list("Accepted with an ignore comment", &Vec::from_iter(accepted))?;
         let unknown = cluster.unknown.iter().map(|why| names.shorten(why));
-        self.list("Unknown", &Vec::from_iter(unknown))?;
+        self.list("Needs review", &Vec::from_iter(unknown))?;
         self.verdict("Verdict", cluster.rollout.verdict, cluster.unknown.is_empty())?;
         if self.is_short() {
             return cluster.rollout.risks.iter().try_for_each(|risk| self.lines(2, &names.shorten(risk)));

@@ -50,7 +50,7 @@ pub(super) fn not_understood(pair: &Pair<'_, '_>) -> Vec<String> {
 
     // A variable may switch on a part of a script that has not changed.
     if keys.is_empty() && has_other_variable(pair) && by_commands(pair) == Meaning::NotUnderstood {
-        keys.push("the commands at its start".to_owned());
+        keys.push("its start-up commands".to_owned());
     }
 
     let (old, new) = (pair.old.handling(), pair.new.handling());
@@ -64,7 +64,7 @@ pub(super) fn not_understood(pair: &Pair<'_, '_>) -> Vec<String> {
         }
     }
     if pair.new.is_in_kubernetes() && has_other_own_image(pair) {
-        keys.push("the tag of its image".to_owned());
+        keys.push("its image tag".to_owned());
     }
     keys
 }

@@ -6,7 +6,7 @@ use crate::base::prelude::*;
 
 /// The way out if a cluster cannot be changed in place.
 pub(crate) const NEW_CLUSTER: &str =
-    "create a new cluster beside it, and copy the topics with MirrorMaker 2.";
+    "create a new cluster alongside it, and copy the topics with MirrorMaker 2.";
 
 /// No help puts steps together that move data: only a fixed procedure can be tried on real Kafka.
 pub(crate) const TO_MOVE: &str = "If you want to move the data, see `kraftlint explain KL952`.";
@@ -26,7 +26,7 @@ pub(super) fn tools_after(cx: &OneChange<'_>, new: &Node) -> Tools {
 
 /// Only the plan knows the order of the restarts, and what to wait for.
 pub(super) fn roll_out() -> Advice {
-    format!("If this finding is left, accept it with {ACCEPT}. For the remaining steps, run {PLAN}.").into()
+    format!("If this finding remains, accept it with {ACCEPT}. For the remaining steps, run {PLAN}.").into()
 }
 
 /// Stop all nodes, and start them with the change.

@@ -22,7 +22,7 @@ fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
     let message = "the cluster now has an authorizer, but no ACLs can exist yet";
     let finding = Finding::at(Code::KL964, authorizer.place(), message)
         .label("was not set")
-        .help("Everyone but the super users is locked out at the restart.")
+        .help("After the restart, everyone except the super users is locked out.")
         .advise(grant_rights_first(cx, new))
         .key(AUTHORIZER);
     Some(finding)
@@ -52,7 +52,7 @@ fn grant_rights_first(cx: &OneChange<'_>, new: &Node) -> Advice {
     Advice::Steps(vec![
         allow_everyone.advice_after("For every node with the authorizer,"),
         roll_out(),
-        grant.then("The first ACL of a topic closes it to all others."),
+        grant.then("Once a topic has an ACL, all other users lose access to it."),
         format!("Remove {ALLOW_EVERYONE}, and apply that in the same way.").into(),
     ])
 }

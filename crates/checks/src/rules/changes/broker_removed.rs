@@ -90,7 +90,7 @@ fn help_for_twin(old: &Node, twin: &Node) -> String {
 fn role_removed(Pair { old, new }: Pair<'_>) -> Option<Removal<'_>> {
     let roles = new.settings.get("process.roles")?;
 
-    let message = format!("{} is no longer a broker, but it has partitions", new.title());
+    let message = format!("{} is no longer a broker, but it holds partitions", new.title());
     let finding = Finding::at(Code::KL958, roles.place(), message)
         .label("had the role broker")
         .node(new)
@@ -132,7 +132,7 @@ fn gone<'m>(
 
 /// Nothing of `old` is left to point at, so the finding is at a node that stays.
 fn deleted<'m>(cx: &OneChange<'_>, old: &'m Node, survivor: &Node) -> Removal<'m> {
-    let message = format!("the broker {} is removed, with the partitions that it has", old.title());
+    let message = format!("the broker {} is removed, along with the partitions that it holds", old.title());
     let template = cx.sources.origin(survivor.anchor).file;
     let in_inventory =
         survivor.host.as_ref().and_then(|host| host.place).filter(|place| place.file != template);
@@ -157,9 +157,9 @@ fn at_replicas(cx: &OneChange<'_>, new: &Node, was: u32, is: u32) -> Option<Find
 
     let workload = cx.model.workload_name(new);
     let message = if is < was {
-        format!("{workload} goes from {was} brokers to {is}, and the removed ones have partitions")
+        format!("{workload} goes from {was} brokers to {is}, and the removed ones hold partitions")
     } else {
-        format!("the pods of {workload} get other numbers, and the removed ones have partitions")
+        format!("the pods of {workload} are renumbered, and the removed ones hold partitions")
     };
     let place = cx.process_of(new)?.workload().count.as_ref().map_or(new.anchor, Text::span);
     Some(Finding::new(Code::KL958, place, message).label(format!("was {was}")).node(new).key("replicas"))
@@ -179,9 +179,9 @@ fn with_help(
 
     let mut steps = Vec::new();
     if !survivor.serves_clients() {
-        steps.push("Make sure that other brokers run: these files have none left.".into());
+        steps.push("Make sure that other brokers are running: these files have none left.".into());
     } else if others.has_new_broker {
-        steps.push("Add the new brokers in a change of their own, and wait until they run.".into());
+        steps.push("Add the new brokers as a separate change, and wait until they are up.".into());
     }
     steps.push(tools_before(cx, old).run(Task::Reassign { plan }));
     steps.push(roll_out());
@@ -195,7 +195,7 @@ fn with_help(
         None => old_disks::deleted_with_workload(&cx.before.model, old),
     };
     finding
-        .help("A partition without another replica has no leader then, and the others have one replica less.")
+        .help("Partitions with no other replica lose their leader, and the rest lose one replica.")
         .advise(deleted.unwrap_or_default())
         .advise(if deleted.is_some() { "Reassign the partitions first:" } else { "Reassign them first:" })
         .advise(Advice::Steps(steps))

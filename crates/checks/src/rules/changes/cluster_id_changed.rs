@@ -89,7 +89,7 @@ fn compares_at_each_start(node: &Node, id: &ClusterId) -> bool {
 fn message(Pair { old, new }: Pair<'_>, id: &str, old_id: &DiskId<'_>, dir: &DataDir<'_>) -> String {
     match old_id {
         DiskId::Known { written, stored } if *written == id => format!(
-            "Kafka {} stored the cluster id {id} as {stored}, and {} no longer takes that for the same id",
+            "Kafka {} stored the cluster id {id} as {stored}, and {} no longer treats the two as the same id",
             old.versions.describe(),
             comparing_releases(new).describe()
         ),

@@ -25,7 +25,7 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
 
     let (mut faults, mut edits) = (Vec::new(), Vec::new());
     if data_path != to.path {
-        faults.push(format!("the old data is in its subfolder {data_path}, not in {}", to.path));
+        faults.push(format!("the old data is in its subdirectory {data_path}, not in {}", to.path));
         edits.push(format!("Set {} to {data_path}.", log_dirs_setting(new)));
     }
     if let (Some(was), Some(is)) = (user(&cx.before.model, old), user(cx.model, new))

@@ -29,7 +29,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         .advise(
             Assignments::one(new, METADATA_DIR, from).advice_after("Otherwise, to keep the log where it is,"),
         )
-        .advise("If you want a disk for the log alone, see `kraftlint explain KL953`.")
+        .advise("If you want a dedicated disk for the log, see `kraftlint explain KL953`.")
         .node(new)
         .key(if has_own_dir { METADATA_DIR } else { "log.dirs" });
     Some(finding)

@@ -27,7 +27,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let (severity, reason) = match format_step(new, cx.cluster) {
         FormatStep::MayFormatTheRest => return None,
         FormatStep::Stops => {
-            (Severity::Warning, "its format step stops at the directories that are formatted")
+            (Severity::Warning, "its format step stops at directories that are already formatted")
         }
         FormatStep::NotInFiles => (Severity::Info, "no format step is in these files"),
     };

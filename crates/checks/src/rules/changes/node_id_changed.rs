@@ -92,15 +92,15 @@ fn keep_or_replace(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, was: i32) ->
 
     if cx.before.health.has_any(old.at, &[Code::KL101, Code::KL608]) {
         return format!(
-            "leave the id {was} to the node that had it first, and give each of the others an id of its own."
+            "leave the id {was} to the node that had it first, and give each of the others its own id."
         );
     }
 
     let other_way = match old.is_controller() {
         true => {
-            "A controller with another id is another voter; `kraftlint explain KL956` shows how to add one."
+            "A controller with a different id is a new voter; `kraftlint explain KL956` shows how to add one."
         }
-        false => "To get another one, replace the broker as `kraftlint explain KL950` shows.",
+        false => "To use a different id, replace the broker as `kraftlint explain KL950` shows.",
     };
     format!("keep the id {was}. {other_way}")
 }

@@ -3,8 +3,8 @@
 use crate::base::lookups::dynamic_quorum::image_needs_voters;
 use crate::base::prelude::*;
 
-pub(super) const MAKE_DYNAMIC: &str = "Keep the list until the quorum is dynamic. That takes Kafka 4.1 or later, and \
-    an upgrade to kraft.version 1: `kraftlint explain KL956` has the steps.";
+pub(super) const MAKE_DYNAMIC: &str = "Keep the list until the quorum is dynamic. That requires Kafka 4.1 or \
+    later, and an upgrade to kraft.version 1: `kraftlint explain KL956` has the steps.";
 
 pub(super) const NEEDS_OWN_COMMAND: &str = "A dynamic quorum needs your own command in place of the image's \
     entrypoint, which stops without a voter list (`kraftlint explain KL126`).";

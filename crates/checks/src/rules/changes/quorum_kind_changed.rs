@@ -83,7 +83,7 @@ fn to_static(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding>
         .label(format!("was {SERVERS}"))
         .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
-        .help("A dynamic quorum cannot become static: the voters in its log count, whatever this list says.")
+        .help("A dynamic quorum cannot become static: it uses the voters in its log and ignores this list.")
         .advise(choose_quorum(cx, new, 1).unwrap_or_else(|| format!("Keep {SERVERS}.")))
         .key(VOTERS);
     Some(finding)

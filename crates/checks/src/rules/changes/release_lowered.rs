@@ -39,8 +39,7 @@ fn lowered(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<String>> {
     let MinorRelease { major, minor } = release;
     let describe = tools_before(cx, old).run(Task::command("features", "describe"));
     let decide = format!(
-        "Go back only if the finalized metadata.version is {major}.{minor} or lower. It can rarely be \
-         lowered."
+        "Only downgrade if the finalized metadata.version is {major}.{minor} or lower. It can rarely be lowered."
     );
 
     let (was, is) = (describe_release(old), describe_release(new));

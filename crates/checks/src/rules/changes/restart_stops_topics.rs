@@ -105,7 +105,7 @@ fn with_more_replicas(cx: &OneChange<'_>, finding: Finding, tools: &Tools, stopp
     };
     finding
         .key("replication.factor")
-        .help("No replica is spare.")
+        .help("These partitions cannot afford to lose a replica.")
         .advise(tools.run_after(lead, Task::SetReplicas(i64::try_from(needed).unwrap_or(3))))
 }
 
@@ -122,7 +122,9 @@ fn with_catching_up(finding: Finding, tools: &Tools, stopped: &Stopped<'_>) -> F
             "The replicas on {behind} are not in sync. Wait until they are, and save the state again."
         ))
         .advise(
-            tools
-                .run_after("If a broker is gone for good,", Task::Reassign { plan: "without it".to_owned() }),
+            tools.run_after(
+                "If a broker is permanently gone,",
+                Task::Reassign { plan: "without it".to_owned() },
+            ),
         )
 }

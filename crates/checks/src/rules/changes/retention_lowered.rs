@@ -58,7 +58,7 @@ fn lower_limit(cx: &OneChange<'_>, pair: Pair<'_>, limit: &Limit) -> Option<Foun
             change.was.max(-1).to_string(),
         )),
         None => finding.help(format!(
-            "Groups that have been stopped for more than {is} lose their place for good. Start them first, \
+            "Groups that have been stopped for more than {is} permanently lose their offsets. Start them first, \
              or keep the old value."
         )),
     };
@@ -79,7 +79,7 @@ fn stricter_policy<'m>(cx: &OneChange<'_>, pair: Pair<'m>) -> Option<Found<&'m s
     let (was, is) = (old.lookup(POLICY).known()?, new.lookup(POLICY).known()?);
     let lost = lost_by_policy(was, is)?;
 
-    let message = format!("{POLICY} changes from {was} to {is}, which lowers what topics keep");
+    let message = format!("{POLICY} changes from {was} to {is}, so topics keep less data");
     let place = new.settings.get(POLICY).map_or(new.anchor, |setting| setting.value.span());
     let finding = Finding::new(Code::KL962, place, message)
         .label(format!("was {was}"))
@@ -91,7 +91,7 @@ fn stricter_policy<'m>(cx: &OneChange<'_>, pair: Pair<'m>) -> Option<Found<&'m s
 
 fn kafka_deletes(lost: &str) -> String {
     format!(
-        "Soon after the restart, Kafka deletes {lost}, for good, in all topics without a value of their own."
+        "Soon after the restart, Kafka permanently deletes {lost} in all topics that do not override this setting."
     )
 }
 

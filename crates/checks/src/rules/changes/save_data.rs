@@ -15,6 +15,6 @@ pub(crate) fn save_data(lost: &[Pair<'_>]) -> Option<String> {
     }
     let names = join_nodes(lost.iter().map(|pair| pair.old));
     Some(format!(
-        "First put the data of {names} on a persistent disk, in a change of its own, or it is lost."
+        "First put the data of {names} on a persistent disk, as a separate change, or it will be lost."
     ))
 }

@@ -71,7 +71,7 @@ impl<'m> ChangedNumber<'m> {
         let finding = match self.line {
             Some(setting) => Finding::at(code, setting.place(), message).label(format!("was {was}")),
             None => Finding::new(code, self.node.anchor, message)
-                .label(format!("has the default now; it was {was}")),
+                .label(format!("now uses the default; was {was}")),
         };
         finding.key(self.key)
     }

@@ -106,8 +106,7 @@ fn with_outcome(finding: Finding, cx: &OneChange<'_>, voters: &Voters, controlle
 
     if stores_voters(controller) {
         return finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Broker)).help(
-            "Up to Kafka 3.7, a controller has the ids of the voters on its disk, and does not start with \
-             others.",
+            "Up to Kafka 3.7, a controller stores the voter ids on its disk, and fails to start if they change.",
         );
     }
 
@@ -141,8 +140,8 @@ fn empty_majority(voters: &Voters) -> String {
             .to_owned();
     }
     format!(
-        "The empty voters {} are a majority. If one of them wins the election, the others drop their \
-         metadata, and all topics are gone.",
+        "The empty voters {} are a majority. If one of them wins the election, the others drop their metadata, \
+         and all topics are lost.",
         listed(&voters.empty)
     )
 }
@@ -201,7 +200,7 @@ fn dynamic_quorum(cx: &OneChange<'_>, old: &Node) -> Option<Finding> {
 
     let gone = join_names(&gone);
     let message =
-        format!("the quorum still counts on {gone}, which the files no longer have as a controller");
+        format!("the quorum still includes {gone}, which the files no longer define as a controller");
     let finding = Finding::at(Code::KL956, servers.place(), message)
         .label("does not decide who votes")
         .severity(Severity::Warning)
@@ -212,8 +211,7 @@ fn dynamic_quorum(cx: &OneChange<'_>, old: &Node) -> Option<Finding> {
         return Some(finding.help(why).advise(keep_input(cx, new)?));
     }
 
-    let help =
-        "A voter that is gone counts as one that has failed, and without a majority the cluster stops.";
+    let help = "A missing voter is treated as a failed one, and without a majority the cluster stops.";
     Some(finding.help(help).advise(Advice::Steps(vec![remove, stop])))
 }
 

@@ -47,6 +47,6 @@ pub(super) fn weigh(mut finding: Finding, cx: &OneChange<'_>, brokers: &[&Node],
     }
     finding
         .severity(Severity::Info)
-        .help("The state may be old, or lack the topics that its user may not see.")
+        .help("The saved state may be out of date, or lack topics that the user who saved it is not allowed to see.")
         .advise(Advice::Steps(steps))
 }

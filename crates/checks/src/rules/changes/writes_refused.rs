@@ -36,7 +36,7 @@ fn lower_size(cx: &OneChange<'_>, pair: Pair<'_>, key: &'static str) -> Option<F
 
     let finding = change
         .finding(Code::KL963, format!("{key} is lowered from {was} to {is}"), was)
-        .help("Old messages stay readable, but larger ones are refused from then on.")
+        .help("Old messages stay readable, but larger ones are rejected from then on.")
         .advise(Advice::Steps(steps));
     Some(change.found(finding))
 }
@@ -63,7 +63,7 @@ fn more_in_sync(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<OldNumber>> 
     );
     let finding = change
         .finding(Code::KL963, message, was)
-        .help("Up to Kafka 3.6, writes with acks=all and commits of offsets then fail.")
+        .help("Up to Kafka 3.6, writes with acks=all and offset commits then fail.")
         .advise(Advice::Steps(vec![add_replicas, roll_out()]));
     Some(change.found(finding))
 }

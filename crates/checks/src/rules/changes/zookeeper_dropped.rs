@@ -42,8 +42,8 @@ fn to_kraft(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
 
     let keeps_disk = cx.kept_dir(pair).is_some();
     let outcome = if keeps_disk {
-        "The topics are only known to ZooKeeper. Kafka refuses the disk, or starts without topics and \
-         renames or deletes their folders."
+        "The topics are only known to ZooKeeper. Kafka refuses the disk, or starts without topics and renames or \
+         deletes their directories."
     } else if image_family_changed::judge(cx, pair).is_some() {
         "The topics are only known to ZooKeeper, so the new cluster would not have them."
     } else {

@@ -69,7 +69,7 @@ fn need_all_replicas(topics: &[Fragile<'_>], brokers: &Brokers<'_>) -> Option<Fi
         topics.iter().filter_map(|topic| topic.minimum).map(|minimum| minimum.value).max()?.saturating_add(1);
     let lead = if needed > brokers.count { "Add brokers. Then" } else { "" };
 
-    let message = format!("{} no more replicas than min.insync.replicas demands", have(topics));
+    let message = format!("{} no more replicas than min.insync.replicas requires", have(topics));
     let finding = Finding::new(Code::KL312, first.place, message)
         .label(format!("{} has {} replicas", first.name, first.replicas))
         .related(first.minimum?.span, "must be in sync")
@@ -92,8 +92,8 @@ fn internal(topic: &Fragile<'_>, brokers: &Brokers<'_>) -> Option<Finding> {
 
     let message = format!("{name} has a single replica, although the cluster has {} brokers", brokers.count);
     let finding = Finding::new(Code::KL313, topic.place, message)
-        .label("only one copy")
-        .related_if(written.and_then(|factor| factor.setting), "only counts when the topic is created")
+        .label("only one replica")
+        .related_if(written.and_then(|factor| factor.setting), "only applies when the topic is created")
         .help(format!("{users} stop while one broker is down."))
         .advise(brokers.tools.run(Task::SetReplicas(brokers.count.min(3))));
     Some(finding.key(*key))
@@ -104,7 +104,7 @@ fn unreplicated(cx: &OneCluster<'_>, topics: &[Fragile<'_>], brokers: &Brokers<'
         format!("{} a single replica, although the cluster has {} brokers", have(topics), brokers.count);
     let finding = Finding::new(Code::KL318, topics.first()?.place, message)
         .severity(if cx.is_production(cx.cluster) { Severity::Warning } else { Severity::Info })
-        .label("only one copy")
+        .label("only one replica")
         .help("A partition is offline while its broker is down, and lost with that broker's disk.")
         .advise(brokers.tools.run(Task::SetReplicas(brokers.count.min(3))));
     let cause = format!("the cluster has {} brokers, but keeps only a single replica of", brokers.count);

@@ -23,7 +23,7 @@ fn other_id(cx: &OneState<'_>, member: Member<'_>) -> Option<Finding> {
     let finding = Finding::at(Code::KL940, setting.place(), message)
         .label("in the files")
         .related(cx.broker(member)?.span, "this broker has the same listeners")
-        .help("A node does not start with another id than its disk has.")
+        .help("A node fails to start if its id differs from the one on its disk.")
         .advise(Assignments::one(node, setting.key(), real).advice());
     Some(finding.node(node).key(setting.key()).breaks(&[FoundingCheck::NodeIds]))
 }
@@ -49,7 +49,7 @@ fn ids_in_use(cx: &OneState<'_>, out: &mut Sink) {
             .label("already in use")
             .related(*place, "in the running cluster")
             .help("Two nodes with the same id cannot both join.")
-            .advise("Unless this is the node that runs there, give it an id that the state does not have.");
+            .advise("Unless this is the node that runs there, give it an id that is not in the saved state.");
         out.push(finding.keeps_data().node(node).key(setting.key()));
     }
 }
@@ -80,7 +80,7 @@ fn not_in_files(cx: &OneState<'_>) -> Option<Finding> {
     let finding = Finding::new(Code::KL940, first.anchor, message)
         .label("a node of this cluster")
         .related(*place, "not in the files")
-        .help("Changes to these files miss it, and a deployment that removes it takes its partitions away.")
+        .help("Changes to these files do not reach it, and a deployment that removes it takes its partitions away.")
         .advise("Add it to the files. If it was removed, save the state again.");
     Some(finding.node(first).key("nodes"))
 }

@@ -67,7 +67,10 @@ fn other_port(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
         .label("in the files")
         .related(real.span, "in the running cluster")
         .help("A node that starts with this list does not reach that controller.")
-        .advise("Use the port that runs, in the voter lists and in the listeners of that controller.");
+        .advise(
+            "Use the port that the controller is running on, in the voter lists and in the listeners of that \
+                 controller.",
+        );
     Some(finding.node(leader.new).key(VOTERS))
 }
 
@@ -102,7 +105,7 @@ fn without_vote(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
         format!("{names} {verb} not vote: the running quorum only has {}", describe(quorum.voters.keys()));
     let danger = match quorum.voters.len() {
         0..3 => "An observer cannot take over, so the quorum stops as soon as one voter is down.",
-        _ => "An observer does not count for the majority.",
+        _ => "An observer does not count towards the majority.",
     };
 
     let broker = cx.nodes(cx.cluster).find(|node| node.is_broker()).unwrap_or(first);
@@ -141,9 +144,9 @@ fn not_in_files(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
         .effect(Effect::Misbehaves, None)
         .label("a controller of this quorum")
         .related(quorum.voters.get(others.first()?)?.span, "not in the files")
-        .help("A voter counts for the majority even if it is gone, so fewer of the others may fail.")
+        .help("A missing voter is treated as a failed one, so the quorum tolerates fewer failures.")
         .advise(
-            "Add it to the files. If it is gone for good, use `remove-controller` of kafka-metadata-quorum.",
+            "Add it to the files. If it is permanently gone, use `remove-controller` of kafka-metadata-quorum.",
         );
     Some(finding.node(first).key(VOTERS))
 }

@@ -117,12 +117,12 @@ impl Safeguard<'_, '_> {
         };
         let stop = match step {
             Apply::AllAtOnce if self.cx.pairs().any(is_renamed) => Some(
-                "The containers get other names, so first remove the old ones. For the CONTAINER of each node in \
+                "The containers are renamed, so first remove the old ones. For the CONTAINER of each node in \
                  `docker ps -a`, run `docker stop CONTAINER && docker rm CONTAINER`."
                     .to_owned(),
             ),
             Apply::StopNode if self.pairs.get(&node).is_some_and(|pair| is_renamed(*pair)) => {
-                Some("Its container gets another name, so first stop the old one with the old files.".to_owned())
+                Some("Its container is renamed, so first stop the old one with the old files.".to_owned())
             }
             Apply::AllAtOnce => retain_claims(before, self.cx.earlier()),
             Apply::StopNode => retain_claims(before, self.pairs.get(&node).map(|pair| pair.old)),

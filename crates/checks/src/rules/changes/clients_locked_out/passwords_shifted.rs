@@ -36,14 +36,15 @@ fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
     let (key, users) = (is.key, join_names(&users));
     let finding = if draws_again {
         let message =
-            format!("{key} has another number of users, so the chart replaces the password of {users}");
+            format!("{key} has a different number of users, so the chart replaces the password of {users}");
         Finding::new(Code::KL972, is.place, message).help(
             "PLAIN then only accepts the new password, and SCRAM only the old one. Copy the chart's Secret, give \
              its client-passwords one password for each user, by position, and name the copy in \
              sasl.existingSecret.",
         )
     } else {
-        let message = format!("the position of {users} in {key} changes, but the passwords go by position");
+        let message =
+            format!("the position of {users} in {key} changes, but passwords are assigned by position");
         Finding::new(Code::KL972, is.place, message).help(
             "With PLAIN, a user that moves gets the password of another one. Keep the order and add new users at \
              the end, or give the Secret or variable with the passwords the same order.",

@@ -15,14 +15,13 @@ pub(super) fn finding(listener: &str, Lost { loss, place }: &Lost<'_>, client: O
         Loss::Certificate => "now requires a certificate".to_owned(),
         Loss::Mechanism { name, .. } => format!("no longer accepts {name}"),
         Loss::User(user) => format!("no longer has the user {user}"),
-        Loss::Password(user) => format!("gives the user {user} another password"),
+        Loss::Password(user) => format!("changes the password of the user {user}"),
     };
     let advice = match loss {
         Loss::Listener => "Move the clients to another listener first.",
         Loss::Host(_) => "Keep the address, and add a second listener for the clients on this machine.",
         Loss::Name(_) | Loss::Port { .. } | Loss::Protocol { .. } => {
-            "Add a second listener with a name and a port of its own, move the clients to it, and only then \
-             remove this one."
+            "Add a second listener with its own name and port, move the clients to it, and only then remove this one."
         }
         Loss::Unpublished(_) => "Publish the port as before, until no client uses this listener.",
         Loss::Certificate => "Give every client a certificate first.",
@@ -36,14 +35,15 @@ pub(super) fn finding(listener: &str, Lost { loss, place }: &Lost<'_>, client: O
     let (anybody, outcome) = match loss {
         Loss::Name(_) => (
             "clients during a rolling restart",
-            "A broker only sends its clients to the brokers that have a listener of the same name.",
+            "A broker only tells its clients about the brokers that have a listener with the same name.",
         ),
-        Loss::Host(_) => {
-            ("clients on other machines", "The brokers send each client back to its own machine.")
-        }
+        Loss::Host(_) => (
+            "clients on other machines",
+            "For each client, the advertised address points to the client's own machine.",
+        ),
         Loss::Unpublished(_) => (
             "clients outside of Docker",
-            "They are still sent to this address, so they cannot reach the partitions that this broker leads.",
+            "The broker still advertises this address, so those clients cannot reach the partitions that it leads.",
         ),
         _ => (
             "any client with the old settings",

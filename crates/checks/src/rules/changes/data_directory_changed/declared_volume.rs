@@ -22,11 +22,11 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
 
     let message = format!("a new, empty volume hides the data directory {}", dir.path);
     let finding = Finding::at(Code::KL952, written.slice(), message)
-        .label("each container gets an unnamed volume here")
+        .label("each container gets an anonymous volume here")
         .help(format!(
             "It covers that part of the mount at {}, so Kafka starts without its data, {EVEN_AS_UNDO}.",
             mount.target
         ))
-        .advise("Do not declare this folder as a volume: the mount already keeps it.");
+        .advise("Do not declare this directory as a volume: the mount already keeps it.");
     Some(finding.node(new).key("log.dirs"))
 }

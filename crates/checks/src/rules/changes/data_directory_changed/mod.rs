@@ -115,7 +115,7 @@ fn moved(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, from: &DataDir<'_>, to
     } else if to.disk == Disk::Temporary {
         format!("The node starts without its {content}.")
     } else if contains(to, from) {
-        "Kafka takes the old directory in there for a partition, and does not start.".to_owned()
+        "Kafka treats the old directory inside it as a partition, and fails to start.".to_owned()
     } else {
         format!("Nothing moves the files, so the node starts without its {content}, or not at all.")
     };

@@ -14,7 +14,7 @@ use model::stage::Stage;
 use successors::{Successors, own_folder};
 
 const EMPTY_MAJORITY: &str =
-    "Empty controllers in their place can elect a leader without the metadata, and all topics are gone.";
+    "Empty controllers in their place can elect a leader without the metadata, and all topics are lost.";
 const KEEP_CONTROLLERS: &str = "Keep the controllers. To move one, see `kraftlint explain KL952`.";
 
 pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {

@@ -30,13 +30,13 @@ fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
         Finding::new(Code::KL974, erasure.place, message).label("deletes it each time that it runs");
     let (finding, undo) = match switch(before, after) {
         Some((name, value)) => {
-            (finding.related(value.span(), "this value leads to it"), format!("Undo the change to {name}."))
+            (finding.related(value.span(), "this value leads to it"), format!("Revert the change to {name}."))
         }
         None => (finding, "Remove this step.".to_owned()),
     };
     Some(finding.help(format!(
-        "Kafka keeps its messages and metadata there, not log files, and what no other node has is lost. \
-         {undo} To free space, lower the retention instead."
+        "Kafka keeps its messages and metadata there, not application logs, so any data that no other node has \
+         is lost. {undo} To free space, lower the retention instead."
     )))
 }
 

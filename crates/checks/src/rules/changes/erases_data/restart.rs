@@ -69,7 +69,9 @@ fn finding(cx: &OneChange<'_>, erased: &[Pair<'_>], is_full_stop: bool) -> Optio
     let names = join_nodes(erased.iter().map(|pair| pair.new));
     let message = match is_full_stop {
         true => {
-            format!("this change needs a stop of all nodes, but no persistent disk has the data of {names}")
+            format!(
+                "this change requires stopping all nodes, but the data of {names} is not on a persistent disk"
+            )
         }
         false => format!("this change restarts {names}, whose data is not on a persistent disk"),
     };

@@ -78,7 +78,7 @@ fn for_all<'m>(cx: &OneChange<'m>, repairs: &Repairs, pairs: &[Pair<'m>]) -> Opt
     let why = if let Some(keeper) = controllers.iter().find_map(|pair| dynamic_twin(cx, *pair)) {
         steps
             .push(format!("If {keeper} had the id first and still runs, stop here, and see {TWINS}.").into());
-        "no other repair of a shared id in a dynamic quorum works each time"
+        "no other repair of a shared id in a dynamic quorum is reliable"
     } else if loses_majority(cx, &controllers) {
         "too few voters keep their disks to elect a leader"
     } else {
@@ -146,8 +146,8 @@ fn wrong_disk<'m>(
         !is_shared && own_disk::kept(cx, pair).is_none() && !cx.changed_dirs(pair).lost.is_empty();
     let outcome = match (has_new_disk, others) {
         (true, _) => "; if it has run, its data stays on the old disk",
-        (false, []) => ", but its disk may have the old one",
-        (false, _) => ", but its disk may have the old ones",
+        (false, []) => ", but its disk may still have the old one",
+        (false, _) => ", but its disk may still have the old ones",
     };
 
     let message = format!("this change repairs the {what} of {new}{outcome}");

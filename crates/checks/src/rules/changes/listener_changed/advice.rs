@@ -16,8 +16,8 @@ pub(super) fn get_past(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Advice {
     let first = match refusal.obstacle {
         Obstacle::ScramPassword => {
             return "The cluster stores one SCRAM password for each user, and no restart changes it. Create a \
-                    second user with the same rights, let the nodes log in as that one, and then delete the \
-                    first."
+                    second user with the same rights, let the nodes authenticate as that user, and then delete \
+                    the first."
                 .into();
         }
         // What writes these logins has no place for a second user.
@@ -27,12 +27,12 @@ pub(super) fn get_past(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Advice {
             return full_stop;
         }
         Obstacle::User | Obstacle::Password => {
-            "a second user with the same rights; then let the nodes log in as that one, and remove the old user \
-             in a third restart"
+            "a second user with the same rights; then let the nodes authenticate as that user, and remove the \
+             old user in a third restart"
         }
         Obstacle::Rights => "a super.users with both users, and keep both until all nodes have switched",
         Obstacle::Network => {
-            "the new network beside the old one, each with a fixed `name:`, and drop the old one afterwards"
+            "the new network alongside the old one, each with a fixed `name:`, and drop the old one afterwards"
         }
         Obstacle::Certificate => "a key store for every node",
         Obstacle::Host(_) => {
@@ -49,7 +49,7 @@ pub(super) fn switch_listener(cx: &OneChange<'_>, side: Side, new: &Node) -> Adv
     let mechanism = Call::of(side, new).and_then(|call| call.mechanism());
     if mechanism.is_some_and(|(name, _)| name.starts_with("SCRAM-")) {
         full_stop =
-            Advice::from("First make sure that the cluster has the SCRAM user of the nodes.").then(full_stop);
+            Advice::from("First make sure that the nodes' SCRAM user exists in the cluster.").then(full_stop);
     }
 
     let part = match side {

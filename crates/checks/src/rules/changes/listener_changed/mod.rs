@@ -80,7 +80,7 @@ fn refused(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Option<Finding> {
 
     let finding = match (&refusal.obstacle, new.login, refusal.new.voters()) {
         (Obstacle::Network, ..) => {
-            Finding::new(Code::KL961, refusal.new.anchor, message).label("gets another network")
+            Finding::new(Code::KL961, refusal.new.anchor, message).label("moves to another network")
         }
         (Obstacle::Host(_) | Obstacle::Port(_), _, Some((voters, _))) => {
             Finding::at(Code::KL961, voters.place(), message).label("the new addresses")
@@ -88,8 +88,8 @@ fn refused(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Option<Finding> {
         // A JAAS file has no place for the comment that accepts a change.
         (obstacle, Some(login), _) if obstacle.is_about_login() => {
             Finding::at(Code::KL961, new.call.place, message)
-                .label("the nodes log in here")
-                .related_value(name_of(&login, refusal.new), "the new login")
+                .label("the nodes authenticate here")
+                .related_value(name_of(&login, refusal.new), "the new credentials")
         }
         _ => Finding::at(Code::KL961, new.call.place, message).label("the nodes connect here"),
     };
@@ -143,8 +143,7 @@ fn moved_voter<'m>(cx: &OneChange<'m>, pair: Pair<'m>, can_connect: bool) -> Opt
     }
 
     let message = format!(
-        "the controller listener changes from {was} to {is}, but the log of the dynamic quorum has the old \
-         one"
+        "the controller listener changes from {was} to {is}, but the dynamic quorum's log still has the old one"
     );
     let finding = Finding::at(Code::KL961, new.own_listener()?.entry, message)
         .label(format!("was {was}"))

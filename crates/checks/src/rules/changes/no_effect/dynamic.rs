@@ -63,7 +63,7 @@ fn overridden(cx: &OneChange<'_>, pair: Pair<'_>, stored: &DynamicSetting) -> Op
     let message = format!("{} changes in the files, but a command has set {key} dynamically", setting.key());
     let finding = Finding::at(Code::KL965, setting.place(), message)
         .label("has no effect")
-        .help("The dynamic value is stored in the cluster, and wins over the files.")
+        .help("The dynamic value is stored in the cluster, and overrides the files.")
         .advise(tools_after(cx, pair.new).run_after("After this change,", delete))
         .key(setting.key());
 

@@ -79,7 +79,7 @@ fn min_insync_replicas(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<OldNu
         format!("--alter --entity-type brokers --entity-default --add-config min.insync.replicas={is}");
     let finding = change
         .finding(Code::KL965, message, was)
-        .help("That value is stored in the cluster, and wins over the files.")
+        .help("That value is stored in the cluster, and overrides the files.")
         .advise(tools_after(cx, pair.new).run_after("After this change,", Task::command("configs", alter)));
     Some(change.found(saved::weigh(finding, cx, pair, "min.insync.replicas")?))
 }

@@ -61,7 +61,7 @@ fn hidden(cx: &OneChange<'_>, state: &State, pair: Pair<'_>, key: &str) -> Optio
     let changed = written.map_or(key, Setting::key);
 
     let winner = describe(cx, key, stored);
-    let message = format!("{changed} changes in the files, but {winner} wins");
+    let message = format!("{changed} changes in the files, but {winner} overrides it");
     let finding = match written {
         Some(written) => Finding::at(Code::KL965, written.place(), message).label("has no effect"),
         None => Finding::new(Code::KL965, pair.new.anchor, message).label("no longer sets it"),

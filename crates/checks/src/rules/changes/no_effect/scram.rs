@@ -121,7 +121,7 @@ fn of_node(cx: &OneChange<'_>, pair: Pair<'_>, side: Side, stored: &[Credential]
         .label("the users are in the cluster's metadata")
         .effect(Effect::CannotJoin, None)
         .help(
-            "Storage that is already formatted gets no new users, so the other nodes refuse a restarted one.",
+            "New users are not added to storage that is already formatted, so the other nodes reject a restarted node.",
         )
         .advise(
             tools_before(cx, pair.old)
@@ -151,7 +151,7 @@ fn in_format(cx: &OneChange<'_>, pair: Pair<'_>, reported: &[Credential]) -> Opt
         }
 
         // The value has a password, so neither side is shown.
-        let message = "--add-scram has changed, but it has no effect on storage that is formatted";
+        let message = "--add-scram has changed, but it has no effect on storage that is already formatted";
         return Some(
             advised(cx, pair, Finding::new(Code::KL965, format.tool, message), &users).key("--add-scram"),
         );
@@ -203,7 +203,7 @@ fn of_bitnami(
 
     // With PLAIN, which the scripts enable by default, the new login works after the restart.
     let severity = if mechanisms.contains("PLAIN") { Severity::Info } else { Severity::Warning };
-    let message = format!("{key} {what}, but storage that is formatted keeps its SCRAM users");
+    let message = format!("{key} {what}, but already formatted storage keeps its SCRAM users");
     Some(advised(cx, pair, Finding::new(Code::KL965, place, message), &users).severity(severity).key(key))
 }
 
@@ -235,6 +235,6 @@ fn advised(cx: &OneChange<'_>, pair: Pair<'_>, finding: Finding, users: &[Creden
     };
     finding
         .label("only creates users at the first start")
-        .help("A new user or password is refused, and an old password still works.")
+        .help("A new user or password is rejected, and an old password still works.")
         .advise(tools_after(cx, pair.new).run_after(lead, create))
 }

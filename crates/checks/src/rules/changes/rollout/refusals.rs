@@ -162,7 +162,7 @@ impl fmt::Display for Refusal<'_> {
 
         match &self.obstacle {
             Obstacle::Network => f.write_str("their containers share no network"),
-            Obstacle::Host(host) => write!(f, "nothing answers to the name {host}"),
+            Obstacle::Host(host) => write!(f, "the name {host} does not resolve"),
             Obstacle::Port(port) => write!(f, "no controller listens on port {port} there"),
             Obstacle::Listener(name) => write!(f, "the listener {name} does not exist there"),
             Obstacle::VoterListener(name) => {
@@ -173,7 +173,7 @@ impl fmt::Display for Refusal<'_> {
             }
             Obstacle::Mechanism(mechanism) => write!(f, "{mechanism} is not enabled there"),
             Obstacle::Certificate => f.write_str("the listener requires a certificate"),
-            Obstacle::User => f.write_str("the user of the login does not exist there"),
+            Obstacle::User => f.write_str("the user that it authenticates as does not exist there"),
             Obstacle::Password | Obstacle::ScramPassword => f.write_str("their passwords differ"),
             Obstacle::Rights => f.write_str("the user is not in super.users there"),
         }

@@ -102,8 +102,8 @@ fn help(cx: &OneState<'_>, one: &Override<'_>) -> Option<Advice> {
     let Override { node, id, key, stored, .. } = *one;
     if operator_updates(node, key) {
         let keep = match quotable(cx, key, stored.known(), stored.span) {
-            Some(text) => Assignments::one(node, key, text).advice_after("To keep what runs,"),
-            None => "To keep what runs, copy it into the files.".into(),
+            Some(text) => Assignments::one(node, key, text).advice_after("To keep the running value,"),
+            None => "To keep the running value, copy it into the files.".into(),
         };
         return Some(Advice::from("The operator overwrites it once it has these files.").then(keep));
     }
@@ -113,7 +113,7 @@ fn help(cx: &OneState<'_>, one: &Override<'_>) -> Option<Advice> {
         let_files_win(cx.state, id, node, key)?,
     );
     Some(
-        Advice::from("It wins over the files, even after a restart. If it is right, copy it into them.")
+        Advice::from("It overrides the files, even after a restart. If it is right, copy it into them.")
             .then(undo),
     )
 }

@@ -144,7 +144,7 @@ fn message(cx: &Context<'_>, one: &Difference<'_>, nodes: &[&Node]) -> String {
         Some(written) => match quotable(cx, written.key(), written.value.known(), written.value.span()) {
             Some(text) if written.key() == key && !text.is_empty() => format!("set it to {text}"),
             Some(text) => format!("have {}={text}", written.key()),
-            None if one.real.is_some() => "have another one".to_owned(),
+            None if one.real.is_some() => "have a different value".to_owned(),
             None => "set it".to_owned(),
         },
     };
@@ -162,8 +162,10 @@ fn danger(key: &str) -> String {
         Some(Stake::Directory) => {
             "With these files, the node no longer finds the data in a directory that they lack."
         }
-        Some(Stake::Retention) => "If the files keep less, Kafka deletes the rest for good.",
-        _ => "The next deployment overwrites the value that runs.",
+        Some(Stake::Retention) => {
+            "If the files set a lower retention, Kafka permanently deletes the excess data."
+        }
+        _ => "The next deployment overwrites the running value.",
     };
     format!("It was edited by hand, or these files are not rolled out yet. {result}")
 }
@@ -171,13 +173,13 @@ fn danger(key: &str) -> String {
 fn advice(cx: &Context<'_>, one: &Difference<'_>) -> Advice {
     let Difference { node, key, written, real, .. } = *one;
     if real.is_none() {
-        return format!("To keep what runs, remove {key} from the files.").into();
+        return format!("To keep the running value, remove {key} from the files.").into();
     }
 
     let other_key = written.map(Setting::key).filter(|written| *written != key);
     let lead = match other_key {
-        Some(other) => format!("To keep what runs, remove {other}, and"),
-        None => "To keep what runs,".to_owned(),
+        Some(other) => format!("To keep the running value, remove {other}, and"),
+        None => "To keep the running value,".to_owned(),
     };
     match real_text(cx, one) {
         Some(text) => Assignments::one(node, key, text).advice_after(lead),
