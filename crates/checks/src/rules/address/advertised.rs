@@ -88,11 +88,8 @@ impl<'m> Look<'_, 'm> {
             let message = format!("{} advertises the host {host}, which never resolves", node.title());
             let finding = Finding::at(Code::KL227, advertised.listener.host, message)
                 .label("reserved for names that do not exist")
-                .help(
-                    "Clients and other brokers are sent to a name that they cannot resolve \
-             (UnknownHostException).",
-                )
-                .advise("Advertise the name of the machine.");
+                .help("Clients and other brokers cannot resolve the advertised name (UnknownHostException).")
+                .advise("Advertise the machine's real host name or IP address.");
             return vec![finding];
         }
         if address::is_loopback(host)
@@ -180,11 +177,13 @@ impl<'m> Look<'_, 'm> {
         let is_known = |p: &&Port| p.published_unknown || p.published.is_some_and(|r| r.end != 0);
         let mut ports = process.instance.ports.iter().filter(is_known);
         let port = ports.find(|p| p.protocol == "tcp" && p.target.covers(own))?;
-        let message = format!("{} advertises its container id to programs outside Docker", node.title());
+        let message = format!("{} advertises its container id to clients outside Docker", node.title());
         let has_peers = || self.cx.nodes(self.cx.cluster).filter(|node| node.is_broker()).nth(1).is_some();
         let advice = match port.published.map_or(own, |range| range.start) {
             _ if between && has_peers() => {
-                "The brokers need this listener for each other. Do not publish its port, and give programs outside a listener of their own.".to_owned()
+                "The brokers need this listener for each other. Do not publish its port, and add a separate \
+                 listener for clients outside Docker."
+                    .to_owned()
             }
             outer => format!(
                 "Advertise a name of the host, such as {}://localhost:{outer}, and give other containers a \
@@ -197,7 +196,7 @@ impl<'m> Look<'_, 'm> {
         let finding = Finding::at(Code::KL228, advertised.listener.entry, message)
             .advertised(&[advertised.listener.name], Audience::Containers)
             .label("no host: Kafka uses the name of the container")
-            .related_text(&port.text, "published for programs outside, which cannot resolve the id")
+            .related_text(&port.text, "published for outside clients, which cannot resolve the id")
             .help(format!(
                 "A client connects to its bootstrap server first, then to the advertised address. {advice}"
             ));
@@ -227,16 +226,17 @@ impl<'m> Look<'_, 'm> {
                 .known_as(node, peer)
                 .and_then(|host| for_others::advice(self.cx, node, advertised, host));
             let (advice, fix) = exact.unwrap_or_else(|| {
-                let advice = "Advertise an address that the other brokers can reach, and give clients on \
-                    this host a second listener.";
+                let advice = "Advertise an address that the other brokers can reach, and add a second listener for \
+                     clients on this host.";
                 (advice.into(), None)
             });
             let mut finding = Finding::at(Code::KL221, entry, message)
-                .label("sends each broker back to itself")
+                .label("the other brokers connect to themselves instead")
                 .severity(Severity::Error)
                 .effect(Effect::DataAtRisk, None)
                 .help(
-                    "The brokers register, but each follower fetches from itself, so nothing is replicated.",
+                    "The brokers register, but each follower connects to itself instead of the leader, so \
+                     nothing is replicated.",
                 )
                 .advise(advice)
                 .fix_if(fix);
@@ -246,7 +246,7 @@ impl<'m> Look<'_, 'm> {
                 Some(t) => {
                     finding.related_value(t.listener.entry, format!("what {} advertises", peer.title()))
                 }
-                None => finding.related(peer.anchor, "a broker elsewhere"),
+                None => finding.related(peer.anchor, "a broker that connects to it"),
             };
             return Some(finding);
         }
@@ -327,10 +327,13 @@ impl<'m> Look<'_, 'm> {
                 let elsewhere = published.filter(|p| p.published.is_some_and(|r| r.end != 0));
                 match elsewhere {
                     Some(p) if p.published.is_some_and(|r| r.start == own) => {
-                        (format!("only port {own} is published"), Some(p))
+                        (format!("the listener is only published on host port {own}"), Some(p))
                     }
                     Some(p) => (
-                        format!("port {own} is published as {}", p.published.map_or(0, |r| r.start)),
+                        format!(
+                            "container port {own} is published on host port {}",
+                            p.published.map_or(0, |r| r.start)
+                        ),
                         Some(p),
                     ),
                     // Another service may forward this port. Programs inside the container use the listener's own port.
@@ -343,12 +346,12 @@ impl<'m> Look<'_, 'm> {
                         return None;
                     }
                     None if published.is_some() && is_machine => {
-                        (format!("port {own} is published as a random port, which changes"), published)
+                        (format!("container port {own} is published on a random host port"), published)
                     }
                     None if to_machine && port == own && !self.is_missed_on_host(node, port) => {
                         return only_inner_published::judge(self.cx, node, advertised, port);
                     }
-                    None if is_machine => (format!("no port {port} is published"), None),
+                    None if is_machine => (format!("port {port} is not published"), None),
                     None => return None,
                 }
             }
@@ -376,20 +379,20 @@ impl<'m> Look<'_, 'm> {
         };
         let mut finding = match (peer, entry, process.instance.ports_key) {
             (Some(_), Some(p), _) => Finding::at(code, p.text.slice(), message)
-                .label("other hosts cannot reach the listener through this"),
+                .label("other hosts cannot reach the listener through this mapping"),
             (Some(_), None, Some(key)) => {
-                Finding::new(code, key, message).label(format!("no entry publishes {port}"))
+                Finding::new(code, key, message).label(format!("port {port} is not published here"))
             }
             (Some(_), None, None) => {
                 Finding::new(code, process.name.span(), message).label("publishes no ports")
             }
             (None, _, _) => {
                 let mut finding =
-                    Finding::at(code, advertised.listener.entry, message).label("clients are sent here");
+                    Finding::at(code, advertised.listener.entry, message).label("advertised to clients");
                 if let Some(p) = entry {
-                    finding = finding.related_text(&p.text, "what is published");
+                    finding = finding.related_text(&p.text, "the port mapping");
                 } else if let Some(key) = process.instance.ports_key {
-                    finding = finding.related(key, format!("no entry publishes {port}"));
+                    finding = finding.related(key, format!("port {port} is not published here"));
                 }
                 finding
             }
@@ -419,7 +422,7 @@ impl<'m> Look<'_, 'm> {
         {
             Some(range) => {
                 finding = finding.replacing(advertised.listener.port_text, range.start);
-                format!("Advertise the port that is published: {host}:{}.", range.start)
+                format!("Advertise the published port instead: {host}:{}.", range.start)
             }
             None => publish_fix::how_to_publish(self.cx, process, (port, own), to_machine),
         };
@@ -449,7 +452,7 @@ impl<'m> Look<'_, 'm> {
                 .advise(publish)
         } else {
             finding
-                .help("Clients are sent to this address, but it does not lead to the listener.")
+                .help("Clients must connect to the advertised address, but cannot reach the listener there.")
                 .advise(publish)
         })
     }
@@ -471,8 +474,8 @@ impl<'m> Look<'_, 'm> {
     /// Where a host port leads that does not lead to the advertised listener.
     fn led_astray(&self, node: &Node, port: u16, target: u16) -> String {
         match on_port(node, target).answer() {
-            Some(answer) => format!("port {port} leads to the listener {}", answer.listener.name),
-            None => format!("port {port} leads to port {target} of the container, where nothing listens"),
+            Some(answer) => format!("host port {port} is mapped to the listener {}", answer.listener.name),
+            None => format!("host port {port} is mapped to container port {target}, where nothing listens"),
         }
     }
 
@@ -499,14 +502,14 @@ impl<'m> Look<'_, 'm> {
         }
 
         let message = format!(
-            "{} advertises the host name {} on its listener {}, but only containers know that name",
+            "{} advertises the host name {} on its listener {}, but only containers can resolve that name",
             node.title(),
             own_address(node, host),
             listener.name
         );
         let is_only_service = self.is_only_service(node, host);
         let advice = if is_named || is_only_service {
-            format!("Advertise localhost:{port} for them.").into()
+            format!("Advertise localhost:{port} instead.").into()
         } else {
             second_listener(self.cx, node, listener.name, published, port)
         };
@@ -515,7 +518,7 @@ impl<'m> Look<'_, 'm> {
             .label("the name of the container")
             .severity(if is_only_service { Severity::Warning } else { Severity::Info })
             .related_text(&published.text, "published for the host")
-            .help("Programs on the host cannot resolve it, unless it is in /etc/hosts.")
+            .help("Clients on the host cannot resolve this name, unless it is in /etc/hosts.")
             .advise(advice);
         Some(finding)
     }
@@ -570,13 +573,13 @@ impl<'m> Look<'_, 'm> {
             return None;
         }
         let message = format!(
-            "{} advertises {}, but in its container the listener is at port {own}",
+            "{} advertises {}, but listens on port {own} inside its container",
             node.title(),
             own_address(node, advertised.listener.entry)
         );
         let finding = Finding::at(Code::KL226, advertised.listener.entry, message)
             .related_value(advertised.opened.entry, "the listener")
-            .related_if(from_host.map(|p| &p.text), format!("{port} is its port on the host only"));
+            .related_if(from_host.map(|p| &p.text), format!("{port} is only the host port"));
         let host = own_address(node, host);
         Some(match peer {
             Some(peer) => finding
@@ -585,19 +588,14 @@ impl<'m> Look<'_, 'm> {
                 .effect(Effect::DataAtRisk, None)
                 .related(peer.anchor, "a broker that connects to it")
                 .help(
-                    "Other brokers cannot fetch from this one, because the published port does not work \
-             between containers.",
+                    "Other brokers cannot fetch from this one, because published ports do not apply between \
+                     containers.",
                 )
                 .advise(format!("Advertise {host}:{own}.")),
             None => finding
-                .label("nothing listens there")
-                .help(
-                    "A client that connects to this listener is then sent to this address, where nothing \
-             answers.",
-                )
-                .advise(format!(
-                    "Between containers, the listener's own port counts: advertise {host}:{own}."
-                )),
+                .label("nothing listens on this port")
+                .help("Clients switch to the advertised address after their first connection, and then fail.")
+                .advise(format!("Advertise {host}:{own}: published ports do not apply between containers.")),
         })
     }
 
@@ -629,8 +627,11 @@ impl<'m> Look<'_, 'm> {
         let message =
             format!("{} advertises the host {host}, but nothing in its project has this name", node.title());
         let finding = Finding::at(Code::KL227, advertised.listener.host, message)
-            .related(self.cx.model.process(node.process?)?.name.span(), "its own name")
-            .related_if(self.cx.model.process(node.process?)?.instance.container_name(), "and this");
+            .related(self.cx.model.process(node.process?)?.name.span(), "the service name")
+            .related_if(
+                self.cx.model.process(node.process?)?.instance.container_name(),
+                "the container name",
+            );
         let Wording { own_name, alias, .. } = self.cx.wording(node.process);
         Some(match peer {
             Some(peer) => finding
@@ -648,8 +649,7 @@ impl<'m> Look<'_, 'm> {
             None => finding
                 .label("no container can resolve this name")
                 .help(
-                    "Clients in other containers are sent to a name that they cannot resolve \
-             (UnknownHostException).",
+                    "Clients in other containers cannot resolve the advertised name (UnknownHostException).",
                 )
                 .advise(format!("Advertise {own_name}, or give the broker this name with {alias}.")),
         })
@@ -665,7 +665,7 @@ fn published_elsewhere(node: &Node, advertised: &AdvertisedListener<'_>, entry: 
     );
     Finding::at(Code::KL241, entry.text.slice(), message)
         .severity(Severity::Warning)
-        .label("only open at this address")
+        .label("only published on this address")
         .related_value(advertised.listener.entry, "the address that other brokers connect to")
         .help("Other brokers cannot fetch from this one.")
         .advise("Use the same address in both places.")
@@ -689,10 +689,10 @@ fn unopened_port(
     let message =
         format!("{} advertises {}, but listens on port {own}", node.title(), own_address(node, entry));
     let finding = Finding::at(Code::KL226, entry, message)
-        .label("clients and other brokers are sent here")
-        .related_value(advertised.opened.entry, "the port that is open")
-        .help("Clients fail after their first connection, and other brokers copy nothing from this one.")
-        .advise("Advertise the port of the listener.");
+        .label("advertised to clients and other brokers")
+        .related_value(advertised.opened.entry, "the listener")
+        .help("Clients fail after their first connection, and other brokers cannot replicate from this one.")
+        .advise("Advertise the port that the broker listens on.");
     Some(finding)
 }
 

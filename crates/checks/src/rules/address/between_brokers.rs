@@ -42,8 +42,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 fn without_network(link: &Link<'_>, to: &Node) -> Finding {
     let (from, host) = (link.from, link.asked.address.host);
-    let message =
-        format!("{to} advertises {host} to the other brokers, but {from} is on no network with that name");
+    let message = format!(
+        "{to} advertises {host} to the other brokers, but that name does not resolve on any network of \
+             {from}"
+    );
     Finding::at(Code::KL227, host, message)
         .severity(Severity::Error)
         .effect(Effect::DataAtRisk, None)
@@ -76,14 +78,17 @@ fn at_controller(
         .iter()
         .any(|other| (other.asked.host(), other.asked.port()) == (asked.host(), asked.port()));
 
-    let message =
-        format!("{} advertises {}, but that is the port of its controller listener", to.title(), asked.entry);
+    let message = format!(
+        "{} advertises {}, but that port belongs to its controller listener",
+        to.title(),
+        asked.entry
+    );
     let finding = Finding::at(Code::KL226, asked.entry, message)
         .severity(if is_listed { Severity::Error } else { Severity::Warning })
-        .label("clients and other brokers are sent here")
-        .related_value(controller.entry, "the listener that answers")
-        .help("A controller listener serves neither clients nor other brokers.")
-        .advise(format!("Advertise port {port}."))
+        .label("advertised to clients and other brokers")
+        .related_value(controller.entry, "the listener on that port")
+        .help("A controller listener does not handle client or replication traffic.")
+        .advise(format!("Advertise port {port} instead."))
         .replacing(asked.address.port, port);
     Some(finding.node(to).key(asked.setting.key()))
 }

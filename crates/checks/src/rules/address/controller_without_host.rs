@@ -50,7 +50,9 @@ fn judge<'m>(cx: &Context<'m>, cluster: &'m Cluster, servers: &[Asked<'_>]) -> O
     let mut finding = Finding::at(Code::KL228, first.listener.entry, message)
         .label("no host: Kafka uses the name of the container")
         .related(place, "cannot resolve the id")
-        .help("Only the first connection works: the next one goes to the address that the leader advertises.")
+        .help(
+            "Only the first connection works, because later ones use the address that the leader advertises.",
+        )
         .advise(advice(first))
         .key("controller.listener.names")
         .node(first.node);
@@ -135,7 +137,8 @@ fn quorum_machines(cx: &Context<'_>, node: &Node) -> Vec<String> {
 /// key on a dedicated controller.
 fn advice(Nameless { node, listener }: &Nameless<'_>) -> String {
     if !node.is_broker() || !node.versions.within(VersionSet::since((3, 9, 0))) {
-        return "Give each controller's container a host name that leads to its machine from outside, and publish this port under the same number.".to_owned();
+        return "Give each controller's container a host name that resolves to its machine from outside, and \
+             publish this port under the same number.".to_owned();
     }
     format!(
         "On each controller, put {}://HOST:PORT into advertised.listeners, with an address of its machine that all nodes reach, and the published port.",

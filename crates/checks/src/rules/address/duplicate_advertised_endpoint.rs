@@ -167,15 +167,17 @@ fn of_copies(cx: &Context<'_>, one: &Advertiser<'_>, count: usize, is_between: b
         true => (
             Severity::Error,
             format!(
-                "Clients and the other brokers connect to the broker that leads a partition, and reach any of the pods. Let the start \
-                 script set the address next to the id, with the name of the pod: `export KAFKA_ADVERTISED_LISTENERS={}://$HOSTNAME.{service}:{}`.",
+                "Clients and other brokers must reach the leader of a partition, but this address can lead \
+                 to any of the pods. Let the start script set the address next to the id, with the name of \
+                 the pod: `export KAFKA_ADVERTISED_LISTENERS={}://$HOSTNAME.{service}:{}`.",
                 listener.name, opened.port_text
             ),
         ),
         false => (
             Severity::Warning,
-            "Clients connect to the broker that leads a partition, and reach any of the pods. Give each pod an address of its own on \
-             this listener: its name, or a Service and a port for each pod."
+            "Clients must reach the leader of a partition, but this address can lead to any of the pods. \
+             Give each pod an address of its own on this listener: its name, or a Service and a port for \
+             each pod."
                 .to_owned(),
         ),
     };

@@ -247,7 +247,7 @@ fn clash(
         )
     } else {
         (
-            "The node that starts second stops: `Socket server failed to bind`, `Address already in use`.",
+            "The second node fails to start: `Socket server failed to bind`, `Address already in use`.",
             "Give each node on the host its own ports, and update the voter lists and advertised listeners \
              that name them.",
         )

@@ -16,8 +16,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         let finding = Finding::at(Code::KL208, place, message)
             .label("taken by a listener")
             .related_value(listener.entry, "the listener")
-            .help(format!("Only one of them can open the port, so Kafka stops with \"Address already in use\". Choose a free port for {what}."))
-            .takes_port(node, Some(port)).key(key)
+            .help(format!(
+                "Only one of them can open the port, so Kafka fails with \"Address already in use\". Choose \
+                 a free port for {what}."
+            ))
+            .takes_port(node, Some(port))
+            .key(key)
             .key(setting.key());
         out.push(finding);
         return;
@@ -51,7 +55,7 @@ fn rest_proxy(cx: &OneNode<'_>) -> Option<Finding> {
     let finding = Finding::at(Code::KL208, listener.entry, message)
         .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
-        .label("speaks Kafka's protocol, not HTTP")
+        .label("uses Kafka's protocol, not HTTP")
         .related_if(url, "the address of the proxy")
         .help(format!(
             "The proxy cannot open its port, and HTTP requests go to Kafka. The proxy needs no listener, so remove {} \

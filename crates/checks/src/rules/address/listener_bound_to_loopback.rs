@@ -42,7 +42,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             ));
             let found = if let Some(peer) = peer {
                 finding(node, listener, format!("but {} fetches from it", peer.title()))
-                    .related(peer.anchor, "a broker elsewhere")
+                    .related(peer.anchor, "a broker that connects to it")
                     .severity(Severity::Error)
                     .effect(Effect::DataAtRisk, None)
                     .help(help)
@@ -57,12 +57,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                     .help(help)
             } else if let Some(advertised) = for_other_machines(cx, node, listener) {
                 finding(node, listener, format!("but advertises {}", advertised.host))
-                    .related_value(advertised.entry, "clients are sent here")
+                    .related_value(advertised.entry, "advertised to clients")
                     .help("Nothing answers at the advertised address.")
                     .advise(format!("Leave out the host in `listeners`: {unbound}."))
             } else if let Some(link) = link.filter(|link| is_own_name(cx, link)) {
                 finding(node, listener, format!("but advertises {}", link.asked.address.host))
-                    .related_value(link.asked.entry, "clients are sent here")
+                    .related_value(link.asked.entry, "advertised to clients")
                     .help(help)
             } else {
                 continue;
@@ -90,7 +90,8 @@ fn at_other_address<'m>(cx: &OneCluster<'m>, controller: &Node) -> Option<&'m No
 }
 
 fn finding(node: &Node, listener: &Listener<'_>, but: String) -> Finding {
-    let message = format!("{} opens {} on {} only, {but}", node.title(), listener.name, listener.host);
+    let message =
+        format!("{} binds the listener {} to {} only, {but}", node.title(), listener.name, listener.host);
     Finding::at(Code::KL245, listener.entry, message).label("bound to loopback").node(node).key("listeners")
 }
 

@@ -48,15 +48,15 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let message = format!("the controller {} advertises {}, but {other}", node.title(), wrong.host);
         found = Some(
             Finding::at(Code::KL229, wrong.entry, message)
-                .label("sends each node back to itself")
+                .label("the other nodes connect to themselves instead")
                 .severity(if is_certain { Severity::Error } else { Severity::Warning })
                 .related(
                     peer.anchor,
-                    if peer == node { "stands for several nodes" } else { "a node elsewhere" },
+                    if peer == node { "applies to several nodes" } else { "a node elsewhere" },
                 )
                 .help(
                     "From Kafka 3.9 on, the other nodes connect to the leader at the address that it \
-             advertises, so they end up at themselves.",
+                     advertises, so each of them connects to itself.",
                 )
                 .advise(format!(
                     "Advertise the host that is in {list}, or remove this entry and give the listener that host."

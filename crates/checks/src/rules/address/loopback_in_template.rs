@@ -8,10 +8,10 @@ pub(super) fn on_each_machine(cx: &Context<'_>, node: &Node, listener: Listener<
     let quorum = quorum_of_machines(cx, node, listener)?;
     let message = format!("each machine of {node} advertises {} to the other brokers", listener.host);
     let finding = Finding::at(Code::KL221, listener.entry, message)
-        .label("sends each broker back to itself")
-        .related_value(quorum, "several machines")
-        .help("Each follower fetches from itself, so nothing is replicated.")
-        .advise("Advertise the name of each machine, as in the voter list.");
+        .label("the other brokers connect to themselves instead")
+        .related_value(quorum, "the cluster has several machines")
+        .help("Each follower connects to itself instead of the leader, so nothing is replicated.")
+        .advise("Advertise each machine's own host name, as in the voter list.");
     Some(finding)
 }
 

@@ -16,22 +16,22 @@ pub(super) fn other_listener(
     let other = on_port(node, port).answer()?.listener;
     let protocols = node.protocol_of(other.name).zip(node.protocol_of(advertised.opened.name));
     let why = if node.controller_listeners()?.iter().any(|l| l.name == other.name) {
-        "only serves the quorum".to_owned()
+        "is only for the controller quorum".to_owned()
     } else if let Some((speaks, _)) = protocols.filter(|(a, b)| a != b) {
-        format!("speaks {speaks}")
+        format!("uses {speaks}")
     } else {
         let next = node.advertised()?.1.named(other.name)?.host()?;
         (node.stack == Stack::Container && address::is_loopback(next))
-            .then(|| format!("sends them on to {next}"))?
+            .then(|| format!("advertises {next}"))?
     };
     let entry = advertised.listener.entry;
     let message =
-        format!("{} advertises {entry}, but that is the port of the listener {}", node.title(), other.name);
+        format!("{} advertises {entry}, but that port belongs to the listener {}", node.title(), other.name);
     let finding = Finding::at(Code::KL226, entry, message)
-        .label("clients are sent here")
-        .related_value(other.entry, "the listener that answers")
+        .label("advertised to clients")
+        .related_value(other.entry, "the listener on that port")
         .help(format!("After their first connection, clients end up at a listener that {why}."))
-        .advise(format!("Advertise port {own}."))
+        .advise(format!("Advertise port {own} instead."))
         .replacing(advertised.listener.port_text, own);
     Some(finding)
 }
@@ -48,7 +48,7 @@ pub(super) fn other_node(
         theirs.listener.entry.as_str() == advertised.listener.entry.as_str()
     };
     let label = match on_port(other, port) {
-        Route::NoListener(_) => "nothing listens there",
+        Route::NoListener(_) => "nothing listens on this port",
         // If both advertise it, KL225 says so.
         Route::Broker(_)
             if other.advertised().is_some() && !other.advertised_listeners().iter().any(is_same) =>
@@ -66,11 +66,12 @@ pub(super) fn other_node(
         return None;
     }
     let entry = advertised.listener.entry;
-    let message = format!("{} advertises {entry}, but that is the name of {}", node.title(), other.title());
+    let message =
+        format!("{} advertises {entry}, but that host name belongs to {}", node.title(), other.title());
     let finding = Finding::at(Code::KL226, entry, message)
         .label(label)
-        .related_value(setting.place(), "the listeners there")
-        .help("Clients and other brokers are sent to the wrong container.")
+        .related_value(setting.place(), "the listeners of that node")
+        .help("Clients and other brokers connect to the wrong container.")
         .advise(format!("Advertise {process}:{own}."))
         .replacing(entry, format!("{}://{process}:{own}", advertised.listener.name));
     Some(finding)

@@ -25,16 +25,15 @@ pub(super) fn judge<'m>(
         cx.process_of(node)?.instance.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own))?;
     let port = published.published.filter(|range| range.start == range.end && range.start != 0)?.start;
     let message = format!(
-        "programs on the host reach {} at port {port}, and are then sent to {}:{}, which only containers \
-         can reach",
+        "clients on the host connect to port {port}, but {} advertises {}:{}, which they cannot reach",
         node.title(),
         listener.host()?,
         listener.port()?
     );
     let finding = Finding::at(Code::KL226, listener.entry, message)
-        .label("clients are sent here")
+        .label("advertised to clients")
         .related_text(&published.text, "published for the host")
-        .help("Only their first connection works.")
+        .help("Clients on the host fail after their first connection.")
         .advise(second_listener(cx, node, listener.name, published, port));
     Some(match callers.on_host(port) {
         Some(caller) => {

@@ -27,13 +27,11 @@ pub(super) fn judge<'m>(
     let message =
         format!("{} advertises {}, but port {port} is not published", node.title(), outer.listener.entry);
     let finding = Finding::at(Code::KL226, entry.text.slice(), message)
-        .label(format!("only leads to {}, the listener for containers", inner.name))
+        .label(format!("only publishes {}, the listener for containers", inner.name))
         .hiding_nothing()
         .severity(if may_serve_host { Severity::Info } else { Severity::Warning })
         .related_value(outer.listener.entry, "not published")
-        .help(
-            "Programs on the host can use neither listener, unless /etc/hosts has the name of the container.",
-        )
+        .help("Clients on the host cannot use either listener, unless the container's name is in /etc/hosts.")
         .advise(format!(
             "If they need Kafka, publish \"{}\".",
             publish_fix::new_entry(process, (port, port), true)

@@ -17,7 +17,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         .iter()
         .find(|p| p.published.is_some_and(|r| r.start != p.target.start && is_other(r.start)));
     let Some(port) = moved.or_else(|| process.instance.ports.first()) else { return };
-    let message = format!("the published ports of {node} have no effect on the network of the host");
+    let message = format!("the published ports of {node} are ignored, because it uses the host network");
     let finding = Finding::at(Code::KL260, port.text.slice(), message)
         .related_text(mode, "no port is mapped here")
         .key("ports");

@@ -28,7 +28,7 @@ pub(super) fn how_to_publish(
     }
 
     let new = new_entry(process, (port, target), is_for_host);
-    format!("Publish the port that is advertised: \"{new}\".")
+    format!("Publish the advertised port: \"{new}\".")
 }
 
 /// A port for the host alone is on loopback if it was before, or if all others are.

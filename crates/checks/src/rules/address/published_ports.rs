@@ -82,7 +82,7 @@ fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[Port]) -> Opt
     }
     let message = format!("{} publishes container port {target}, but has no listener on it", node.title());
     let mut finding = Finding::at(Code::KL243, port.text.slice(), message)
-        .label(format!("leads to port {target}"))
+        .label(format!("mapped to container port {target}"))
         .related_value(setting.value.slice().trim(), "the ports that it listens on")
         .help("Connections to this port fail.")
         .advise(
@@ -106,7 +106,10 @@ fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[Port]) -> Opt
     }
     let is_spare = advertised.is_none() && are_clients_let_in(node, process);
     finding = finding.related_if(advertised.map(|listener| listener.entry), "advertised with this port");
-    Some(finding.idle_if(is_spare, "clients on the host are sent to another port, which has a listener"))
+    Some(finding.idle_if(
+        is_spare,
+        "the broker advertises another port to clients on the host, and that one has a listener",
+    ))
 }
 
 /// Whether the node advertises the port that this entry opens on the host.
@@ -156,15 +159,15 @@ fn overexposed(node: &Node, entry: &[Port]) -> Option<Finding> {
     let (port, listener) = (entry.first()?, exposed_controller_listener(node, entry)?);
     let number = listener.port_text.as_str();
     let message = format!(
-        "{} publishes its controller port {number}, but all nodes of the cluster share a network",
+        "{} publishes its controller port {number}, although all nodes already share a network",
         node.title()
     );
     let finding = Finding::at(Code::KL244, port.text.slice(), message)
-        .label("open to other hosts")
+        .label("reachable from other hosts")
         .related_value(listener.entry, "the controller listener")
         .help(
-            "The nodes reach each other without it, and anyone who can connect to a controller can change the whole cluster. \
-             Remove the entry, or put 127.0.0.1: in front of it to publish it on this host only.",
+            "Remove this port mapping, or prefix it with `127.0.0.1:` to keep it local. The nodes do not \
+             need it, and anyone who can connect to a controller can change the whole cluster.",
         );
     Some(finding)
 }

@@ -6,9 +6,9 @@ use crate::base::prelude::*;
 use model::connections::{Onward, Place, default_host};
 
 const ONLY_FIRST: &str =
-    "Only the first connection works: after that, a client uses the address that the listener advertises.";
-const ADD_ONE_FOR_HOST: &str = "Give programs on the host a listener that advertises localhost and its published port, \
-                                and keep the current address for containers.";
+    "Clients switch to the advertised address after their first connection, and then fail.";
+const ADD_ONE_FOR_HOST: &str = "For clients on the host, add a listener that advertises localhost and its published port. Keep the \
+     current address for containers.";
 
 /// The programs that get a finding of their own for one listener. Each broker repeats them.
 const MOST_PROGRAMS: usize = 100;
@@ -104,7 +104,7 @@ impl<'c, 'm> Callers<'c, 'm> {
                 continue;
             }
             if first.callers.len() <= MOST_LABELS {
-                let label = format!("{} is sent there, too", caller_of(program.caller));
+                let label = format!("{} has the same problem", caller_of(program.caller));
                 first.push_related(program.caller.asked.span(), label);
             }
             first.callers.push(Caller::of(program.caller));
@@ -166,31 +166,32 @@ impl<'c, 'm> Callers<'c, 'm> {
         let (code, end, label) = match onward {
             Onward::Itself => (
                 Code::KL221,
-                format!("which is {} itself", runner.unwrap_or(name)),
-                "sends each client back to itself".to_owned(),
+                format!("which points back to {} itself", runner.unwrap_or(name)),
+                "points back to the client".to_owned(),
             ),
             Onward::UnknownName if on_host => (
                 Code::KL227,
-                "a name that the host does not know".to_owned(),
-                "only containers know this name".to_owned(),
+                "which cannot be resolved on the host".to_owned(),
+                "only containers can resolve this name".to_owned(),
             ),
             Onward::UnknownName | Onward::OutOfReach => (
                 Code::KL227,
                 format!("which {name} cannot resolve"),
-                "unknown on the client's networks".to_owned(),
+                "does not resolve for this client".to_owned(),
             ),
             _ => (
                 Code::KL226,
                 "where nothing listens".to_owned(),
-                "the broker does not open this port there".to_owned(),
+                "the broker does not listen on this port".to_owned(),
             ),
         };
 
-        let message = format!("{name} connects to {} and is sent to {address}, {end}", caller.asked);
+        let message =
+            format!("{name} connects to {}, but the broker advertises {address}, {end}", caller.asked);
         let mut finding = Finding::at(code, advertised.listener.entry, message)
             .label(label)
-            .related_value(caller.asked, format!("{name} connects here first"))
-            .related_value(advertised.opened.entry, "the listener that answers")
+            .related_value(caller.asked, format!("the bootstrap address of {name}"))
+            .related_value(advertised.opened.entry, "the listener on that port")
             .caller(Caller::of(caller));
 
         // The address may be that of another cluster, unless the port is published for nobody else and is of no use even on the host.
@@ -205,12 +206,12 @@ impl<'c, 'm> Callers<'c, 'm> {
             && let Some(space) = cx.model.missing_namespace(at, broker, host)
         {
             return finding
-                .help("A short name only counts in its own namespace.")
+                .help("A short Service name only resolves within its own namespace.")
                 .advise(format!("Advertise {host}.{space} instead."));
         }
         if onward == Onward::OutOfReach {
             return finding.help(ONLY_FIRST).advise(format!(
-                "Put {} on a network on which {broker} has the name {host}.",
+                "Put {} on a network where {host} resolves to {broker}.",
                 runner.unwrap_or(name)
             ));
         }
@@ -255,15 +256,15 @@ impl<'c, 'm> Callers<'c, 'm> {
             return finding
                 .help("The listener is also bound to loopback, so even the first connection is refused.")
                 .advise(format!(
-                    "Write {listener}://:{own} in `listeners`, and advertise {}:{own} for containers.",
+                    "Use {listener}://:{own} in `listeners`, and advertise {}:{own} for containers.",
                     address::host_of(caller.asked.as_str())
                 ));
         }
 
         finding.help(ONLY_FIRST).advise(match caller.place {
             Place::Container(_) => format!(
-                "Give the broker a listener that advertises {} and the port that it opens, \
-                 and point {name} at it.",
+                "Add a listener that advertises {} with the listener's own port, and point {name} at that \
+                 listener.",
                 cx.wording(broker.process).own_name
             ),
             Place::Elsewhere => {

@@ -70,8 +70,8 @@ fn asked(connection: &Connection<'_>) -> Option<Finding> {
     let finding = Finding::at(Code::KL247, connection.asked, message)
         .label(format!("leads to {name}"))
         .related_value(listener.entry, "opened here")
-        .related_value(setting.place(), format!("without {name}"))
-        .help("The client gets no address of a broker, so it cannot read or write anything.")
+        .related_value(setting.place(), format!("{name} is missing here"))
+        .help("The client receives no broker address, so it cannot read or write anything.")
         .advise(advertise(node, setting, &format!("{name}://{address}")))
         .node(node)
         .key(connection.key);
@@ -95,10 +95,9 @@ fn published(cx: &OneNode<'_>, out: &mut Sink) {
         let finding = Finding::at(Code::KL247, way.place.slice(), message)
             .label(format!("leads to {name}"))
             .related_value(listener.entry, "opened here")
-            .related_value(setting.place(), format!("without {name}"))
+            .related_value(setting.place(), format!("{name} is missing here"))
             .help(
-                "Clients that connect here get no address of a broker, so they cannot read or write \
-                 anything.",
+                "Clients that connect here receive no broker address, so they cannot read or write anything.",
             )
             .advise(advertise(node, setting, &format!("{name}://{outside}")))
             .node(node)

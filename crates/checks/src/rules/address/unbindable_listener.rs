@@ -39,7 +39,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
                     || address.is_some_and(|a| !a.is_loopback() && lacks(deployment, process, a));
                 is_lost.then(|| {
                     finding(node, &listener, "the container does not have the address of this name")
-                        .related_text(to, "the name means this address")
+                        .related_text(to, "the name resolves to this address")
                 })
             }
             _ if is_virtual_address(cx.model, node, process, host) => {
@@ -102,9 +102,9 @@ pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
             other.title()
         );
         let finding = Finding::at(Code::KL246, listener.entry, message)
-            .label(format!("by its voter list, this node is on {home}"))
+            .label(format!("according to its voter list, this node is on {home}"))
             .related(other.anchor, "the node on that machine")
-            .help("Kafka stops with `Cannot assign requested address`.")
+            .help("Kafka fails with `Cannot assign requested address`.")
             .advise(format!("Leave out the host: {name}://:{}.", listener.port_text))
             .replacing(listener.entry, format!("{name}://:{}", listener.port_text))
             .node(node)

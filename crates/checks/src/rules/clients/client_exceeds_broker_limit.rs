@@ -74,7 +74,7 @@ fn of_flink(cx: &OneCluster<'_>, rule: &Rule, node: &Node, limit: Number<'_>) ->
         return None;
     }
     let message = format!(
-        "this sink of Flink requests transactions of one hour, but {node} allows at most {} ms",
+        "this Flink sink requests a transaction timeout of one hour, but {node} allows at most {} ms",
         limit.value
     );
     let finding = Finding::new(Code::KL806, sink, message)

@@ -70,7 +70,10 @@ fn without_mechanism(
     let message = format!("{} ignores its user and password, because {key} is not set", neighbour.title());
     let finding = Finding::at(Code::KL808, user.name.slice(), message)
         .label("the default is GSSAPI, which is Kerberos")
-        .help(format!("It looks for a Kerberos ticket instead, and cannot log in. Set {key} to PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512."))
+        .help(format!(
+            "It looks for a Kerberos ticket instead, and cannot authenticate. Set {key} to PLAIN, \
+             SCRAM-SHA-256 or SCRAM-SHA-512."
+        ))
         .key(key);
     Some((user.name.span(), finding))
 }
@@ -88,7 +91,8 @@ fn judge(name: &str, setting: Option<&Setting>, mechanism: &str, jaas: &Setting)
     }
     let simple = module.rsplit('.').next().unwrap_or_default();
     let how = if setting.is_some() { "" } else { ", the default" };
-    let message = format!("{name} logs in with {mechanism}{how}, but {simple} is not for this mechanism");
+    let message =
+        format!("{name} authenticates with {mechanism}{how}, but {simple} is not for this mechanism");
     let other = MODULES
         .into_iter()
         .find(|(_, of)| *of == mechanism || of.starts_with("SCRAM-") && mechanism.starts_with("SCRAM-"));
@@ -100,7 +104,10 @@ fn judge(name: &str, setting: Option<&Setting>, mechanism: &str, jaas: &Setting)
     let finding = Finding::at(Code::KL808, place, message)
         .label("the module of another mechanism")
         .severity(Severity::Error)
-        .help(format!("Kafka's client cannot log in and fails at each connection, even if user and password are right. {advice}"))
+        .help(format!(
+            "Authentication fails on every connection, even if the user name and password are correct. \
+             {advice}"
+        ))
         .key(jaas.key())
         .related_if(setting, "the mechanism");
     Some((place.span(), finding))

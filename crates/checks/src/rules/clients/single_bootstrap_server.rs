@@ -33,7 +33,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         );
         let finding = Finding::at(Code::KL834, only.asked, message)
             .label("the only bootstrap server")
-            .related_value(answer.listener.entry, "the listener that answers")
+            .related_value(answer.listener.entry, "the listener on that port")
             .help(format!(
                 "A client learns about the other brokers from the first one that answers. Add the \
                  addresses that they advertise for {}, separated by commas.",

@@ -13,13 +13,18 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let Some(value @ ("0" | "1")) = setting.value.known().map(str::trim) else { continue };
             let waits = if value == "0" { "any broker" } else { "other brokers" };
             out.push(
-                Finding::at(Code::KL805, setting.place(), format!("{} does not wait for {waits}: acks={value}", mention(&client.name)))
-                    .label("the default is all")
-                    .help(
-                        "If the leader fails right after it has confirmed a record, the record is lost, although the program counts it as sent. \
-                         Remove the setting unless you can lose records.",
-                    )
-                    .key(setting.key()),
+                Finding::at(
+                    Code::KL805,
+                    setting.place(),
+                    format!("{} does not wait for {waits}: acks={value}", mention(&client.name)),
+                )
+                .label("the default is all")
+                .help(
+                    "If the leader fails right after it acknowledges a record, the record is lost, \
+                         although the producer treats it as sent. Remove the setting unless you can afford \
+                         to lose records.",
+                )
+                .key(setting.key()),
             );
         }
     }

@@ -81,7 +81,7 @@ fn without_schema(cx: &WholeRun<'_>, connector: &Connector) -> Option<Finding> {
     Some(
         Finding::new(Code::KL872, place, "the JDBC sink needs records with a schema, but this turns schemas off")
             .label("no schema")
-            .related_text(&connector.class, "makes its columns from the schema")
+            .related_text(&connector.class, "derives its columns from the schema")
             .help(
                 "The task fails with its first record. Set it to true, which needs messages with a schema inside, or use a converter with a \
                  schema registry.",

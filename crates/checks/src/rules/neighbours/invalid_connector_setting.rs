@@ -48,7 +48,7 @@ fn value<'c>(connector: &'c Connector, key: &str) -> Option<&'c Text> {
 }
 
 fn refused(place: Slice<'_>, message: String, advice: &str) -> Finding {
-    Finding::at(Code::KL882, place, message).help(format!("The worker refuses the connector. {advice}"))
+    Finding::at(Code::KL882, place, message).help(format!("The worker rejects the connector. {advice}"))
 }
 
 fn topics_twice(connector: &Connector) -> Option<Finding> {

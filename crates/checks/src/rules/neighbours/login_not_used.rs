@@ -51,7 +51,7 @@ fn switched_off(neighbour: &Neighbour, link: &Link<'_>, own: &Own) -> Vec<Findin
         && has_user
         && is_unset(own.switch)
     {
-        out.push(without(neighbour, link, first, own.switch, "does not log in"));
+        out.push(without(neighbour, link, first, own.switch, "does not authenticate"));
     }
 
     // A program without a switch logs in if a user is set. KL862 reports a misspelt key for the user.
@@ -61,10 +61,10 @@ fn switched_off(neighbour: &Neighbour, link: &Link<'_>, own: &Own) -> Vec<Findin
         && lookalike(neighbour, link, own.user).is_none()
     {
         let user = format!("{}{}", link.base, own.user);
-        let message = format!("{} does not log in, because {user} is not set", neighbour.title());
+        let message = format!("{} does not authenticate, because {user} is not set", neighbour.title());
         let finding = Finding::at(Code::KL815, password.name.slice(), message)
             .label("has no effect without a user")
-            .help(format!("Set {user}, or remove the password if the listener needs no login."))
+            .help(format!("Set {user}, or remove the password if the listener needs no authentication."))
             .key(password.name.as_str());
         out.push(finding);
     }
@@ -91,8 +91,8 @@ fn without(neighbour: &Neighbour, link: &Link<'_>, set: &Setting, switch: &str, 
         format!("Set {name} to true.")
     };
     Finding::at(Code::KL815, set.name.slice(), message)
-        .label("has no effect alone")
-        .help(format!("The program ignores {} without this switch. {advice}", set.name))
+        .label("has no effect on its own")
+        .help(format!("The client ignores {} unless this feature is enabled. {advice}", set.name))
         .key(set.name.as_str())
 }
 
@@ -111,7 +111,7 @@ fn without_protocol(neighbour: &Neighbour, link: &Link<'_>, prefixes: &[&str]) -
     }
     let key = format!("{}{prefix}security.protocol", link.base);
     let name = if neighbour.process.is_some() { neighbour.program.variable(&key) } else { key };
-    let message = format!("{} does not log in, because {name} is not set", neighbour.title());
+    let message = format!("{} does not authenticate, because {name} is not set", neighbour.title());
     let finding = Finding::at(Code::KL815, set.name.slice(), message)
         .label("has no effect with PLAINTEXT")
         .help(format!("Without a protocol, Kafka's client connects with PLAINTEXT. Set {name} to SASL_PLAINTEXT or SASL_SSL."))
@@ -181,22 +181,25 @@ fn without_login(
     if let Some(variable) = with_file {
         let other = variable.name.as_str();
         return (other == "KAFKA_OPTS" && read != other && !read.is_empty()).then(|| {
-            let message = format!("{} does not read {other}, so it has no login", neighbour.title());
+            let message = format!("{} does not read {other}, so it has no credentials", neighbour.title());
             Finding::at(Code::KL815, variable.name.slice(), message)
-            .label("has no effect on this program")
-            .related_value(protocol.setting.place(), "needs a login")
-            .help(format!("It stops with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Use {read} instead."))
-            .key(other)
+                .label("ignored by this service")
+                .related_value(protocol.setting.place(), "requires authentication")
+                .help(format!(
+                    "It fails with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Use \
+                 {read} instead."
+                ))
+                .key(other)
         });
     }
     if options.clone().any(|v| v.value.as_ref().is_none_or(|value| value.known().is_none())) {
         return None;
     }
-    let message = format!("{} uses {}, but has no login", neighbour.title(), protocol.value);
+    let message = format!("{} uses {}, but has no credentials", neighbour.title(), protocol.value);
     let finding = Finding::at(Code::KL815, protocol.setting.place(), message)
-        .label("needs a login")
+        .label("requires authentication")
         .help(format!(
-            "It stops with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Set {name}."
+            "It fails with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Set {name}."
         ))
         .key(protocol.setting.name.as_str());
     Some(finding)
@@ -262,7 +265,7 @@ fn only_one_kind(cx: &WholeRun<'_>, worker: &Neighbour, main: &Link<'_>) -> Opti
         protocol.value
     );
     let finding = Finding::at(Code::KL815, protocol.setting.place(), message)
-            .label("this is not for all of its clients")
+            .label("does not apply to all of its clients")
             .related_text(&connector.class, format!("needs a {kind}"))
             .help(format!("The connector's tasks never reach a broker. Set {name}, and the SASL or SSL settings in the same way."))
             .key(protocol.setting.name.as_str());
@@ -302,9 +305,10 @@ fn only_itself(cx: &WholeRun<'_>, neighbour: &Neighbour, main: &Link<'_>) -> Opt
     let message =
         format!("{} uses {}, but PLAINTEXT for {}", neighbour.title(), protocol.value, join_names(&who));
     let finding = Finding::at(Code::KL815, protocol.setting.place(), message)
-        .label("this is not for all of its clients")
+        .label("does not apply to all of its clients")
         .help(format!(
-            "Each client inside the program needs the protocol and the login under its own prefix. Set {}, and the SASL or SSL settings in the same way.",
+            "Each of its internal clients needs the protocol and the credentials under its own prefix. Set \
+             {}, and the SASL or SSL settings in the same way.",
             join_names(&names)
         ))
         .key(protocol.setting.name.as_str());
@@ -335,7 +339,7 @@ fn ignored(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> {
         let message = format!("{} does not read {}", neighbour.title(), setting.name);
         let finding = Finding::at(Code::KL815, setting.name.slice(), message)
             .label("has no effect")
-            .help(format!("The program connects without this part of the login. Use {name} instead."))
+            .help(format!("The client connects without this authentication setting. Use {name} instead."))
             .key(setting.name.as_str());
         return Some(finding);
     }
@@ -371,7 +375,7 @@ fn in_no_profile(neighbour: &Neighbour) -> Option<Finding> {
                 neighbour.title()
             );
             Finding::at(Code::KL815, setting.name.slice(), message)
-                .label("has no effect alone")
+                .label("has no effect on its own")
                 .help(format!(
                     "Burrow connects without it. Add {kind}=\"{name}\" to the client profile of the cluster."
                 ))

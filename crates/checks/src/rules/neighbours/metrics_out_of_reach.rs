@@ -72,7 +72,7 @@ fn itself(cx: &Context<'_>, name: &str, asked: Slice<'_>, port: u16, node: &Node
     let (place, ..) = jvm::ports(node).into_iter().find(|(_, opened, ..)| *opened == inside)?;
     let broker = node.title();
     let message =
-        format!("{name} connects to {asked} for the metrics of {broker}, which is its own container");
+        format!("{name} connects to {asked} for the metrics of {broker}, which points to its own container");
     let finding = Finding::at(Code::KL825, asked, message)
             .label("not the broker")
             .related_value(place, "the broker opens this port")
@@ -93,7 +93,7 @@ fn exporter(cx: &Context<'_>, at: ProcessRef, asked: Slice<'_>, port: u16) -> Op
         .filter(|own| exporter.program.web_port == Some(port) && cx.model.has_own_container(*own))?;
     let (name, right) = (cx.model.process(at)?.name.as_str(), cx.model.process(own)?.name.as_str());
     let message = format!(
-        "{name} looks for the metrics of {} at {asked}, which is its own container",
+        "{name} looks for the metrics of {} at {asked}, which points to its own container",
         exporter.title()
     );
     let finding = Finding::at(Code::KL825, asked, message)
@@ -129,9 +129,10 @@ fn finding<'m>(cx: &Context<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<
                 _ => return None,
             };
             Some(
-                at(format!("{name} fetches metrics from {broker} over JMX, and is sent to {host}, which is {whose}"))
+                at(format!("{name} fetches metrics from {broker} over JMX, but JMX advertises {host}, which is \
+                     {whose}"))
                     .label("only the first connection works")
-                    .related_value(place, format!("{key}: what JMX tells its clients"))
+                    .related_value(place, format!("{key} is the address that JMX advertises"))
                     .help(format!("{effect} Set {key} to the name of the broker's \
                                    container.")),
             )
@@ -139,7 +140,7 @@ fn finding<'m>(cx: &Context<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<
         Some(_) => None,
         // Something else may open a port, unless everything about the container is known.
         None if opened.is_empty() && !caller.is_http && node.entry.as_ref().is_some_and(|e| e.complete && e.pristine) => Some(
-            at(format!("{name} fetches metrics from {broker} at port {port}, but that broker has no JMX port"))
+            at(format!("{name} fetches metrics from {broker} on port {port}, but that broker has no JMX port"))
                 .label("no JMX at this port")
                 .related(node.anchor, "the broker")
                 .help(format!("There are no metrics. {}, or remove this setting.", open_jmx(node, port))),

@@ -51,7 +51,10 @@ fn into_itself(mirror: &Neighbour, Flow { from, to }: &Flow<'_>) -> Option<Findi
         Finding::at(Code::KL819, to.servers.place(), message)
             .label("the target")
             .related_value(from.servers.place(), "the source")
-            .help("The copies end up beside their originals, and no other cluster gets them. Give each name the brokers of its own cluster.")
+            .help(
+                "The mirrored topics end up in the source cluster, and no other cluster gets them. Point \
+                 each alias at the brokers of its own cluster.",
+            )
             .key(to.servers.name.as_str())
     })
 }
@@ -70,13 +73,13 @@ fn loops(a: &Neighbour, b: &Neighbour, x: &Flow<'_>, y: &Flow<'_>) -> Option<Fin
         name(theirs)
     );
     let finding = Finding::at(Code::KL819, ours.servers.name.slice(), message)
-            .label(format!("this cluster is {} here", name(ours)))
-            .related_value(theirs.servers.name.slice(), format!("and {} here", name(theirs)))
-            .help(
-                "MirrorMaker recognises topics that it has already mirrored only by the cluster's name in front of them, so it mirrors \
-                 the copies back. Use the same name for each cluster in both files.",
-            )
-            .key(ours.servers.name.as_str());
+        .label(format!("this cluster is {} here", name(ours)))
+        .related_value(theirs.servers.name.slice(), format!("and {} here", name(theirs)))
+        .help(
+            "MirrorMaker recognises topics that it has already mirrored only by their cluster name \
+                 prefix, so it mirrors them back. Use the same name for each cluster in both files.",
+        )
+        .key(ours.servers.name.as_str());
     Some(finding)
 }
 

@@ -76,7 +76,7 @@ fn on_source_side(connector: &Connector, worker: &Neighbour) -> Option<Finding> 
     let finding = Finding::at(
         Code::KL880,
         target.slice(),
-        "this mirror writes its copies back to the source cluster",
+        "this mirror writes the mirrored records back to the source cluster",
     )
     .label("gets no records")
     .related_value(own.place(), "the worker writes here, which is the source")
@@ -110,7 +110,8 @@ fn converters(connector: &Connector, worker: Option<&Neighbour>) -> Option<Findi
     let finding = Finding::at(Code::KL880, connector.class.slice(), message)
         .label(format!("its {first} does not keep bytes as they are"))
         .help(format!(
-            "The {what}s of the copies differ from the originals. In this connector, set {} to {BYTES}.",
+            "The {what}s of the mirrored records differ from the originals. In this connector, set {} to \
+             {BYTES}.",
             join_names(&wrong)
         ))
         .key(*first);
@@ -130,7 +131,7 @@ fn other_policy(source: &Connector, checkpoint: &Connector) -> Option<Finding> {
         let message = "this connector translates offsets for topics that the mirror does not write";
         Finding::new(Code::KL880, place(checkpoint), message)
         .label(format!("has a different {POLICY}"))
-        .related(place(source), "names the copies")
+        .related(place(source), "names the mirrored topics")
         .help(format!(
             "Consumers that move to the target cluster find no offsets. Set {POLICY} to {wanted} here, too."
         ))

@@ -80,7 +80,7 @@ fn forbidden(cx: &WholeRun<'_>, connector: &Connector) -> Option<Finding> {
     })?;
     let message = format!("{} does not allow {key} in a connector", worker.title());
     let finding = Finding::at(Code::KL876, key.slice(), message)
-        .label("refused by the worker")
+        .label("rejected by the worker")
         .related_value(policy.place(), "forbids it")
         .help(format!("The worker refuses to create the connector. Set {} to All.", policy.name));
     Some(finding.key(key.as_str()))

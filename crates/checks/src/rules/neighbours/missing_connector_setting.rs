@@ -59,7 +59,8 @@ fn without_topics(connector: &Connector) -> Option<Finding> {
         return None;
     }
     let finding = needs(&connector.class, "topics").label("a sink, which reads topics").help(
-        "The worker refuses it: `Must configure one of topics or topics.regex`. Set topics to a list of names, or topics.regex to a pattern.",
+        "The worker rejects it: `Must configure one of topics or topics.regex`. Set topics to a list of \
+         names, or topics.regex to a pattern.",
     );
     Some(match connector.settings.member("topic") {
         Some((key, _)) => finding.related_text(key, "must be topics"),
@@ -75,8 +76,8 @@ fn without_source(connector: &Connector) -> Option<Finding> {
         return None;
     }
     let finding = needs(&connector.class, KEY).label("copies from one cluster to another").help(
-        "The worker refuses it. Set source.cluster.alias, source.cluster.bootstrap.servers, target.cluster.alias and \
-         target.cluster.bootstrap.servers.",
+        "The worker rejects it. Set source.cluster.alias, source.cluster.bootstrap.servers, \
+         target.cluster.alias and target.cluster.bootstrap.servers.",
     );
     Some(match connector.settings.member("clusters") {
         Some((key, _)) => finding.related_text(key, "only mm2.properties has this key"),

@@ -25,9 +25,10 @@ fn of_program(neighbour: &Neighbour) -> Option<Finding> {
     });
     let (names, at) = names(file)?;
     (needs_it && !names.iter().any(|name| name == "KafkaClient")).then(|| {
-        finding(file, at, &names, &neighbour.title(), "KafkaClient")
-            .severity(Severity::Error)
-            .help("A program that connects to Kafka only reads the section KafkaClient. Rename the section, or add one with the program's user and password.")
+        finding(file, at, &names, &neighbour.title(), "KafkaClient").severity(Severity::Error).help(
+            "A Kafka client only reads the section KafkaClient. Rename the section, or add one with the \
+                 client's user name and password.",
+        )
     })
 }
 
@@ -47,8 +48,8 @@ fn of_node(node: &Node) -> Option<Finding> {
         finding(file, at, &names, &node.title(), "KafkaServer")
             .effect(Effect::RefusesStart, Some(RefusedBy::Broker))
             .help(
-                "Kafka stops when it opens the listener. Rename the section to KafkaServer, or add one with \
-                 that name.",
+                "Kafka cannot open the listener, so it fails to start. Rename the section to KafkaServer, \
+                 or add one with that name.",
             )
     })
 }

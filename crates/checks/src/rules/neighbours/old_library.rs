@@ -50,17 +50,16 @@ fn too_old(client: &Client, used: &UsedLibrary) -> Option<Finding> {
     let (name, release) = (used.facts.name, used.text.as_str().trim_end_matches('.'));
     let is_old = used.is_exact && is_since(&numbers(release), lowest) == Some(false);
     let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();
-    let message = format!(
-        "{} uses {name} {release}, which is too old for these brokers, which run Kafka 4",
-        mention(&client.name)
-    );
+    let message =
+        format!("{} uses {name} {release}, which is too old for Kafka 4 brokers", mention(&client.name));
     is_old.then(|| {
         Finding::at(Code::KL816, used.text.slice(), message)
             .label("its requests are too old")
             .severity(Severity::Warning)
             .related(client.anchor, "the container that is built with it")
             .help(format!(
-                "From 4.0 on, brokers close the connection when they get requests that old. Use release {} or later.",
+                "Since Kafka 4.0, brokers close the connection when they receive such old requests. Use \
+                 release {} or later.",
                 numbers.join(".")
             ))
             .key(name)
@@ -70,15 +69,16 @@ fn too_old(client: &Client, used: &UsedLibrary) -> Option<Finding> {
 /// Code that tells kafka-python or sarama to speak as Kafka before 0.11 did, whose requests Kafka 4 has dropped (KIP-896).
 fn old_protocol(client: &Client) -> Option<Finding> {
     let place = client.application.old_protocol?;
-    let message = format!(
-        "{} speaks a protocol that is too old for these brokers, which run Kafka 4",
-        mention(&client.name)
-    );
+    let message =
+        format!("{} uses a protocol version that is too old for Kafka 4 brokers", mention(&client.name));
     let finding = Finding::new(Code::KL816, place, message)
-            .label("older than Kafka 0.11")
-            .severity(Severity::Warning)
-            .help("From 4.0 on, brokers close the connection when they get requests that old. Set version 2.1 or later here.")
-            .key("version");
+        .label("older than Kafka 0.11")
+        .severity(Severity::Warning)
+        .help(
+            "Since Kafka 4.0, brokers close the connection when they receive such old requests. Set \
+                 version 2.1 or later here.",
+        )
+        .key("version");
     Some(finding)
 }
 
@@ -114,14 +114,14 @@ fn scheme(client: &Client, used: &UsedLibrary) -> Option<Finding> {
     let message =
         format!("{} uses {name}, which does not accept the scheme {scheme} in {key}", mention(&client.name));
     let finding = Finding::new(Code::KL817, place, message)
-            .label("only Kafka's own clients skip a scheme")
-            .severity(Severity::Warning)
-            .related_text(&used.text, "the library")
-            .help(
-                "It takes the scheme for a part of the address, so it never connects. Write only host and port, such as `kafka:9092`, \
-                 unless the program itself removes the scheme.",
-            )
-            .key(key);
+        .label("only Kafka's own clients accept a scheme")
+        .severity(Severity::Warning)
+        .related_text(&used.text, "the library")
+        .help(
+            "The client treats the scheme as part of the address, so it never connects. Write only host \
+                 and port, such as `kafka:9092`, unless your code removes the scheme.",
+        )
+        .key(key);
     Some(finding)
 }
 
@@ -159,7 +159,7 @@ fn not_read(client: &Client, used: &UsedLibrary) -> Option<Finding> {
     let finding = Finding::at(Code::KL801, key.slice(), message)
         .label("has no effect from Spring Boot 3.1 on")
         .related_text(&used.text, "the release")
-        .help(format!("The program keeps trying to connect to that default. Use {right} instead."))
+        .help(format!("The application falls back to that default address. Use {right} instead."))
         .key(*ignored);
     Some(finding)
 }

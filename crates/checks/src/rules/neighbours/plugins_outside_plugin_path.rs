@@ -49,7 +49,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                  below one of these, or add {target} to {variable}."
             ))
             .key(variable.as_str())
-            .related_if(setting, "the folders with connectors");
+            .related_if(setting, "the plugin directories");
         out.push(finding);
     }
 }

@@ -44,7 +44,7 @@ fn body(
 
 fn without_type(request: &Request) -> Option<Finding> {
     request.lacks_type.then(|| {
-        Finding::at(Code::KL881, request.url.slice(), "this request does not say that its connector is JSON")
+        Finding::at(Code::KL881, request.url.slice(), "this request does not declare its body as JSON")
             .label("has no Content-Type")
             .help("The worker answers 415 Unsupported Media Type, and does not get the connector. Add -H 'Content-Type: application/json'.")
     })
@@ -60,7 +60,7 @@ fn wrong_form(request: &Request, body: Option<Envelope>) -> Option<Finding> {
         ("POST", true, _) => ("/connectors/NAME/config does not accept POST", 405),
         ("PUT", false, _) => ("/connectors does not accept PUT", 405),
         ("POST", false, Some(false)) => {
-            ("this request has the settings alone, but POST expects them under `config`", 500)
+            ("this request has the settings at the top level, but POST expects them under `config`", 500)
         }
         ("PUT", true, Some(true)) => {
             ("this request has the settings under `config`, but PUT expects them at the top level", 500)
@@ -69,7 +69,7 @@ fn wrong_form(request: &Request, body: Option<Envelope>) -> Option<Finding> {
     };
     let right = if is_wrapped.unwrap_or(!request.is_for_config) { CREATE } else { SET };
     let lacks_name = right == CREATE && body.is_some_and(|body| !body.has_name);
-    let with = if lacks_name { " and put `name` beside `config`" } else { "" };
+    let with = if lacks_name { " and put `name` next to `config`" } else { "" };
     // PUT may be meant to change a connector that exists, which POST refuses.
     let or = if method == "PUT" && request.is_for_config {
         ", or PUT only what is under `config` to change an existing connector"

@@ -115,12 +115,11 @@ impl Client<'_> {
         }
 
         let source = self.written(user, SOURCE);
-        let message = format!("{} does not send its login to Schema Registry", self.who);
-        let finding = Finding::at(Code::KL863, user.name.slice(), message)
-            .label("not used")
-            .help(format!(
-                "By default, the client looks for a login in the URL, so a registry that demands one answers `Unauthorized`. Set {source} to USER_INFO."
-            ));
+        let message = format!("{} does not send its credentials to Schema Registry", self.who);
+        let finding = Finding::at(Code::KL863, user.name.slice(), message).label("not used").help(format!(
+            "By default, the client looks for credentials in the URL, so a registry that requires them \
+                 answers `Unauthorized`. Set {source} to USER_INFO."
+        ));
         Some(finding.key(user.name.as_str()))
     }
 
@@ -131,7 +130,8 @@ impl Client<'_> {
         }
 
         let user = self.written(source, USER);
-        let message = format!("{} cannot log in to Schema Registry, because {user} is not set", self.who);
+        let message =
+            format!("{} cannot authenticate to Schema Registry, because {user} is not set", self.who);
         let finding = Finding::at(Code::KL863, source.value.slice(), message)
             .label("needs a user and a password")
             .help(format!("The client cannot be created. Set {user} to USER:PASSWORD."));
@@ -155,18 +155,19 @@ impl Client<'_> {
         if demand.is_none() && !host.ends_with(".confluent.cloud") {
             return None;
         }
-        let message = format!("{} sends no login to Schema Registry, which demands one", self.who);
+        let message = format!("{} sends no credentials to Schema Registry, which requires them", self.who);
         let why = match self.program {
             Some(_) => "The registry answers `Unauthorized`.",
             None => {
-                "The registry answers `Unauthorized`, because the settings of the worker do not count for a connector's own converter."
+                "The registry answers `Unauthorized`, because the settings of the worker do not apply to a \
+                 connector's own converter."
             }
         };
         let (source, user) = (self.written(url, SOURCE), self.written(url, USER));
         let finding = Finding::at(Code::KL863, url.value.slice(), message)
-            .label("needs a login")
+            .label("requires authentication")
             .help(format!("{why} Set {source} to USER_INFO, and {user} to USER:PASSWORD."))
             .key(url.name.as_str());
-        Some(finding.related_if(demand, "demands a login"))
+        Some(finding.related_if(demand, "requires authentication"))
     }
 }

@@ -80,9 +80,11 @@ fn finding(neighbour: &Neighbour, process: &Process, renamed: &Renamed) -> Optio
     )
     .label(format!("{} {right}", if is_new { "still called" } else { "now called" }))
     .help(if is_new {
-        "This release ignores the name, which only later ones know, and uses its default. Write the old name, or use a newer release."
+        "This release only knows the old name, so it uses its default. Write the old name, or use a newer \
+         release."
     } else {
-        "This release ignores the old name without a message, and uses its default. Write the new name, or use an older release."
+        "This release silently ignores the old name, and uses its default. Write the new name, or use an \
+         older release."
     })
     .key(first.as_str())
     .fix_if(fix);

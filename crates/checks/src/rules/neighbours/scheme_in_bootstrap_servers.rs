@@ -24,15 +24,19 @@ fn judge(neighbour: &Neighbour, link: &Link<'_>, scheme: Slice<'_>, prefix: Slic
         Scheme::Skipped | Scheme::Unknown => return None,
         Scheme::Invalid => (
             format!("{title} does not accept the scheme {name}:// in {setting}"),
-            "only Kafka's own clients skip a scheme".to_owned(),
-            "It takes the scheme for a part of the address, so it never connects. Write only host and port, such as `kafka:9092`.".to_owned(),
+            "only Kafka's own clients accept a scheme".to_owned(),
+            "The client treats the scheme as part of the address, so it never connects. Write only host and \
+             port, such as `kafka:9092`."
+                .to_owned(),
         ),
         Scheme::MustMatch => {
             let credentials = neighbour.credentials_of(link);
             let protocol = credentials.protocol.known()?;
             // One address that it keeps is enough.
             let kept = format!("{}://", protocol.to_ascii_uppercase());
-            if list::filled(link.servers.value.slice()).any(|entry| entry.as_str().to_ascii_uppercase().starts_with(&kept)) {
+            if list::filled(link.servers.value.slice())
+                .any(|entry| entry.as_str().to_ascii_uppercase().starts_with(&kept))
+            {
                 return None;
             }
             (

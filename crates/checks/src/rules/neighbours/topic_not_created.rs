@@ -44,12 +44,15 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let finding = Finding::at(Code::KL828, *topic, message)
             .label("no command creates it")
             .help(format!(
-                "Brokers with {AUTOMATIC}=false do not create it either, so the program fails with UNKNOWN_TOPIC_OR_PARTITION. Add it to \
-                 the commands that create the other topics."
+                "Brokers with {AUTOMATIC}=false do not create it either, so the client fails with \
+                 UNKNOWN_TOPIC_OR_PARTITION. Add it to the commands that create the other topics."
             ))
             .key(variable.name.as_str())
-            .related_if(first.settings.get(AUTOMATIC), "no topics by themselves")
-            .related_if(cx.cluster.topics.iter().find_map(|i| cx.model.topics.get(*i)).map(|other| other.span), "creates other topics");
+            .related_if(first.settings.get(AUTOMATIC), "topics are not created automatically")
+            .related_if(
+                cx.cluster.topics.iter().find_map(|i| cx.model.topics.get(*i)).map(|other| other.span),
+                "creates other topics",
+            );
         out.push(finding);
     }
 }
@@ -65,7 +68,7 @@ fn of_connectors(cx: &OneCluster<'_>, broker: &Node) -> Vec<Finding> {
     let finding = |connector: &Connector| {
         Finding::at(Code::KL828, connector.class.slice(), "nothing creates the topics of this connector")
             .label("has no topic.creation settings")
-            .related_value(setting.place(), "no topics by themselves")
+            .related_value(setting.place(), "topics are not created automatically")
             .help(
                 "The connector looks healthy, but only logs UNKNOWN_TOPIC_OR_PARTITION. Set topic.creation.default.partitions and \
                  topic.creation.default.replication.factor in it; -1 takes the brokers' default.",
@@ -89,7 +92,7 @@ fn of_tool(cx: &OneCluster<'_>, broker: &Node) -> Option<Finding> {
     let message = format!("{} uses the topic {topic}, which nothing creates", cx.model.runner(tool));
     let finding = Finding::at(Code::KL828, topic.slice(), message)
         .label("no command creates it")
-        .related_value(broker.settings.get(AUTOMATIC)?.place(), "no topics by themselves")
+        .related_value(broker.settings.get(AUTOMATIC)?.place(), "topics are not created automatically")
         .help(format!("Brokers with {AUTOMATIC}=false do not create it either."))
         .advise(Tools::of(cx, broker).run_after("First", Task::command("topics", create)))
         .key("--topic")

@@ -44,12 +44,12 @@ fn finding(neighbour: &Neighbour) -> Option<Finding> {
     }
     let message = format!("{} creates its topics at localhost:9092", neighbour.title());
     let finding = Finding::at(Code::KL831, known.name.slice(), message)
-            .label("only for this client")
-            .help(
-                "The admin client does not know this address and uses the default. Set spring.kafka.bootstrap-servers, which holds for \
-                 all clients.",
-            )
-            .severity(if neighbour.code.replicas.is_some() { Severity::Warning } else { Severity::Info })
-            .key(known.key());
+        .label("only for this client")
+        .help(
+            "The admin client does not know this address and uses the default. Set \
+                 spring.kafka.bootstrap-servers, which applies to all clients.",
+        )
+        .severity(if neighbour.code.replicas.is_some() { Severity::Warning } else { Severity::Info })
+        .key(known.key());
     Some(finding)
 }

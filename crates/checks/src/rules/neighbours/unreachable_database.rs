@@ -60,10 +60,7 @@ fn other_host(
         && (host.contains("db") || asked.kind.is_named_in(host));
     let is_elsewhere = || cx.model.is_in_doubt(worker, Aspect::Names, host);
     let (why, label) = match address::is_loopback(host) {
-        true => (
-            "which is the container of its worker".to_owned(),
-            "in a container, this is the container itself",
-        ),
+        true => ("which is the container of its worker".to_owned(), "points to the container itself"),
         false if cx.model.is_unknown_to(worker, host) && is_meant && !is_elsewhere() => {
             (format!("but the host of the database is called {name}"), "no container has this name")
         }
@@ -87,12 +84,11 @@ fn port_of_host(asked: &Asked<'_>, port: u16, database: &Process) -> Option<Find
     {
         return None;
     }
-    let message =
-        format!("this connector connects to {name} at port {port}, which is its port on the host only");
+    let message = format!("this connector connects to {name} on port {port}, which is only its host port");
     let finding = Finding::at(Code::KL878, asked.port?, message)
-        .label("nothing listens there in the container")
+        .label("the container does not listen on this port")
         .related_text(&published.text, "the published port")
-        .help(format!("Between containers, published ports do not count. Use port {own}."))
+        .help(format!("Published ports do not apply between containers. Use port {own}."))
         .replacing(asked.port?, own);
     Some(finding)
 }

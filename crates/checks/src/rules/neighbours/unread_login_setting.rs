@@ -96,7 +96,7 @@ fn unknown(neighbour: &Neighbour, link: &Link<'_>, prefix: &str) -> Vec<Finding>
         }
         let others: &[(&str, &str)] = if is_librdkafka { &OF_JAVA } else { &OF_LIBRDKAFKA };
         let meant = match others.iter().find(|(other, own)| *other == key && !own.is_empty()) {
-            Some((_, own)) => Some((*own, "it has")),
+            Some((_, own)) => Some((*own, "it is called")),
             None => nearest(key, is_librdkafka).map(|own| (own, "did you mean")),
         };
         let is_set = |own: &str| neighbour.get(&format!("{above}{own}")).is_some();
@@ -136,10 +136,15 @@ fn finding(neighbour: &Neighbour, setting: &Setting, right: &str, how: &str) -> 
     let common = name.rfind('.').map_or(0, |dot| dot + 1);
     let short = right.strip_prefix(name.get(..common).unwrap_or_default()).unwrap_or(&right);
     let end = if how == "did you mean" { "?" } else { "" };
-    Finding::at(Code::KL862, setting.name.slice(), format!("{} does not know the setting {name}", neighbour.title()))
-        .label(format!("{how} {short}{end}"))
-        .help(format!(
-            "The program ignores it or refuses to start, so a part of the login or of the encryption is missing. Use {right} instead."
-        ))
-        .key(name)
+    Finding::at(
+        Code::KL862,
+        setting.name.slice(),
+        format!("{} does not know the setting {name}", neighbour.title()),
+    )
+    .label(format!("{how} {short}{end}"))
+    .help(format!(
+        "The client either fails to start, or ignores this authentication or encryption setting. Use \
+             {right} instead."
+    ))
+    .key(name)
 }

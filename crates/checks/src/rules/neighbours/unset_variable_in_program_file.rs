@@ -33,8 +33,8 @@ fn unset(cx: &Context<'_>, neighbour: &Neighbour, process: &Process) -> Vec<Find
         let mut finding = Finding::at(Code::KL875, link.servers.place(), message)
             .label("not set in the container")
             .help(format!(
-                "Without an address, the program finds no broker. Set {name} {}, or write the name of a \
-                 variable that it has.",
+                "Without an address, the client finds no broker. Set {name} {}, or refer to a variable that \
+                 is set.",
                 cx.wording(neighbour.process).variables
             ))
             .key(link.servers.name.as_str());

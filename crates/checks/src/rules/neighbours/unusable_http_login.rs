@@ -47,7 +47,10 @@ fn without_file(cx: &WholeRun<'_>, program: &Neighbour, method: &Setting) -> Opt
     if options.any(|variable| may_name(variable.value.as_ref())) {
         return None;
     }
-    let message = format!("{} demands a login, but reads no JAAS file to check it with", program.title());
+    let message = format!(
+        "{} requires authentication, but has no JAAS file to check credentials against",
+        program.title()
+    );
     let finding = Finding::at(Code::KL864, method.place(), message).label("needs a JAAS file").help(format!(
         "{EFFECT} Mount a JAAS file with a section for its realm, and add -D{OPTION}=PATH to {}.",
         program.program.java_options

@@ -61,7 +61,10 @@ fn finding(who: &str, name: &Text, value: &Text) -> Option<Finding> {
     Some(
         Finding::at(Code::KL870, bare, format!("{who} needs a URL in {name}, but http:// is missing"))
             .label("no scheme")
-            .help(format!("It cannot read this address, and either stops or works without that program. Write http://{bare}, or https:// if it uses TLS."))
+            .help(format!(
+                "It cannot read this address, and either stops or runs without that service. Write \
+                 http://{bare}, or https:// if it uses TLS."
+            ))
             .replacing(bare, format!("http://{bare}"))
             .key(name.as_str()),
     )

@@ -58,9 +58,11 @@ fn password(neighbour: &Neighbour, key: &str) -> Vec<Finding> {
     let found = neighbour.all(key).filter(has_comma).map(|setting| {
         finding(
             setting,
-            format!("{} cannot log in with a comma in the password", neighbour.title()),
+            format!("{} cannot authenticate with a comma in the password", neighbour.title()),
             "its password contains a comma",
-            "The program splits the value at the comma, so the brokers reject the login. Choose a password without a comma.".to_owned(),
+            "The client splits the value at the comma, so authentication fails. Choose a password without a \
+             comma."
+                .to_owned(),
         )
     });
     found.collect()
@@ -145,7 +147,7 @@ fn plain(cx: &Context<'_>, neighbour: &Neighbour, key: &str) -> Option<Finding> 
             setting,
             format!("{} decodes {} from base64, but it is plain text", neighbour.title(), setting.name),
             "is not base64",
-            "So the program gets meaningless data. Encode the file: `base64 -w0 FILE`.".to_owned(),
+            "Decoding it gives meaningless data. Encode the file: `base64 -w0 FILE`.".to_owned(),
         )
         .meant(meant_lines(cx, neighbour, setting.value.as_str()))
     })

@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             .label("nothing reads this variable")
             .related_text(&found.read, "the code expects the brokers' address here")
             .help(format!(
-                "The program finds no address, or uses its default. Rename the variable to {read}."
+                "The application finds no address, or uses its default. Rename the variable to {read}."
             ))
             .replacing(found.set.slice(), read)
             .key(set);
@@ -49,8 +49,8 @@ fn java_options(cx: &WholeRun<'_>, program: &Neighbour) -> Option<Finding> {
 
     let finding =
         Finding::at(Code::KL829, set.name.slice(), format!("{} reads {read}, not {SET}", program.title()))
-            .label("has no effect on this program")
-            .help(format!("The program runs without these options. Set {read} to the same value."))
+            .label("ignored by this service")
+            .help(format!("The service runs without these options. Set {read} to the same value."))
             .key(SET);
     Some(finding)
 }

@@ -38,20 +38,17 @@ fn lost(cx: &Context<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]) -
     let by_default = if has.setting.is_none() { " by default" } else { "" };
     let (code, message, severity, help) = if key != IN_SYNC {
         let (what, option) = if key == FACTOR {
-            ("a factor", "--replication-factor")
+            ("a replication factor", "--replication-factor")
         } else {
-            ("a number of partitions", "--partitions")
+            ("a partition count", "--partitions")
         };
         (
             Code::KL314,
-            format!(
-                "the brokers set {key} to {value}, but on the controllers it is {}{by_default}",
-                has.value
-            ),
+            format!("the brokers set {key} to {value}, but the controllers use {}{by_default}", has.value),
             Severity::Info,
             format!(
-                "If a client creates a topic without {what}, as kafka-topics does without {option}, the controllers' value \
-                 counts. Set {name} to {value} on {names} too."
+                "Set {name} to {value} on {names} too. The controllers' value applies whenever a client \
+                 creates a topic without {what}, such as kafka-topics without {option}."
             ),
         )
     } else {
@@ -63,7 +60,7 @@ fn lost(cx: &Context<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]) -
         (
             Code::KL317,
             format!(
-                "the brokers' {key} of {value} is ignored: on the controllers it is {}{by_default}",
+                "the brokers' {key} of {value} is ignored, because the controllers use {}{by_default}",
                 has.value
             ),
             Severity::Warning,
@@ -79,7 +76,7 @@ fn lost(cx: &Context<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]) -
         )
     };
     let mut finding = Finding::at(code, setting.place(), message)
-        .label("only on the brokers")
+        .label("only set on the brokers")
         .severity(severity)
         .help(help)
         .fix_if(Assignments::fix_numbers(cx, controllers.iter().copied(), &[key], value))

@@ -74,7 +74,10 @@ fn difference(key: &str, brokers: &[&Node]) -> Option<Finding> {
             .label(format!("{} does not set it", first.node)),
     };
     finding = finding
-        .help("Which value counts depends on the broker that handles a request or leads a partition. Set the same value on every broker.")
+        .help(
+            "Set the same value on every broker. Otherwise the behaviour depends on which broker handles a \
+             request or leads a partition.",
+        )
         .key(key);
     for value in values.values().flatten() {
         let (name, text) = (value.node, shown(written, &value.text));

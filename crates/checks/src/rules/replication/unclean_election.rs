@@ -13,8 +13,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if cx.members().filter(|n| n.is_broker()).count() < 2 {
         return;
     }
-    let help = "If the replicas that are in sync are down, another one becomes the leader, and acknowledged messages that it lacks are \
-                lost. Remove the setting, and turn it on only for topics whose messages may be lost.";
+    let help = "If all in-sync replicas are down, an out-of-sync replica becomes the leader, and the acknowledged \
+         messages that it lacks are lost. Remove the setting, and turn it on only for topics that can \
+         afford to lose messages.";
     let is_on = |value: Option<&str>| value.is_some_and(|v| v.trim().eq_ignore_ascii_case("true"));
     let mut on = cx.members().filter_map(|node| {
         let setting = node.settings.get(KEY)?;

@@ -9,11 +9,12 @@ use crate::base::prelude::*;
 const TOPICS: [(&str, &str); 2] = [
     (
         "offsets.topic.replication.factor",
-        "If a broker is down, some consumer groups stop; if its disk fails, they lose their offsets.",
+        "With one replica, some consumer groups stop while a broker is down, and lose their offsets if its \
+         disk fails.",
     ),
     (
         "transaction.state.log.replication.factor",
-        "Transactions stop when the broker that keeps their state is down.",
+        "With one replica, transactions stop while the broker that stores their state is down.",
     ),
 ];
 
@@ -84,5 +85,9 @@ pub(crate) fn check<'m>(cx: &OneCluster<'m>, out: &mut Sink) {
 fn reassignment(cx: &Context<'_>, broker: &Node, factor: u64) -> Caution {
     let lead = "If the cluster has already created its internal topics,";
     let steps = Tools::of(cx, broker).run_after(lead, Task::SetReplicas(factor.cast_signed()));
-    Caution::Procedure { stake: "If the internal topics exist, they keep one replica", page: None, steps }
+    Caution::Procedure {
+        stake: "Internal topics that already exist keep their single replica",
+        page: None,
+        steps,
+    }
 }

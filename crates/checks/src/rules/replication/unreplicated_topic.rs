@@ -11,7 +11,8 @@ const OFFSETS: &str = "offsets.topic.replication.factor";
 const FACTOR: &str = "default.replication.factor";
 const IN_SYNC: &str = "min.insync.replicas";
 
-const LOST: &str = "A partition is offline while its broker is down, and lost with that broker's disk.";
+const LOST: &str =
+    "A partition is offline while its broker is down, and is lost if that broker's disk fails.";
 
 const EXISTING: &str = "If the cluster has data, its topics keep one replica, and writes to them may fail";
 
@@ -37,9 +38,8 @@ fn by_default<'m>(cx: &OneCluster<'m>) -> Option<Finding> {
     let how = if setting.is_some() { "" } else { " by default" };
     let message = format!("{FACTOR} is 1{how}, so new topics get a single replica");
     let finding = match setting {
-        Some(setting) => Finding::at(Code::KL318, setting.place(), message).label("only one copy"),
-        None => Finding::new(Code::KL318, first.anchor, message)
-            .label(format!("the node {first} uses the default")),
+        Some(setting) => Finding::at(Code::KL318, setting.place(), message).label("only one replica"),
+        None => Finding::new(Code::KL318, first.anchor, message).label(format!("{first} uses the default")),
     };
     let finding = single.fold(
         finding.severity(Severity::Warning).node(first).key(FACTOR),
@@ -86,9 +86,9 @@ fn by_commands(cx: &OneCluster<'_>, out: &mut Sink) {
         join_names(&names)
     );
     let finding = Finding::at(Code::KL318, first.slice(), message)
-        .label("only one copy")
+        .label("only one replica")
         .severity(if cx.is_production(cx.cluster) { Severity::Warning } else { Severity::Info })
-        .help(format!("{LOST} Write --replication-factor 3."))
+        .help(format!("{LOST} Use --replication-factor 3."))
         .fix_if(Fix::replace_all(single.iter().map(|(_, factor)| (factor.slice().trim(), 3))))
         .key("replication.factor")
         .topics(single.iter().map(|(topic, factor)| (&topic.name, factor.span())))

@@ -17,7 +17,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let message = format!("{caller} creates ACLs, but the cluster has no authorizer");
     let help = Advice::from("The command fails, and every user has full access.")
         .then(standard_authorizer(node))
-        .then("The nodes and this command must be super users; without a login, they are User:ANONYMOUS.");
+        .then(
+            "The nodes and this command must be super users; without authentication, they are \
+             User:ANONYMOUS.",
+        );
     let finding = Finding::new(Code::KL721, asked, message).label("refuses the request");
     out.push(finding.related(node.anchor, format!("{KEY} is not set")).help(help).node(node).key(KEY));
 }

@@ -61,8 +61,8 @@ fn super_user(cx: &OneCluster<'_>) -> Option<Finding> {
         .find(|user| user.as_str().strip_prefix("User:").is_some_and(lacks))?;
     let name = user.as_str();
     let message = format!("{name} is a super user on {}, but not on {}", broker.title(), controller.title());
-    let why = "The controllers decide who may create topics and ACLs, and refuse this user unless an ACL \
-               allows it.";
+    let why = "The controllers decide who may create topics and ACLs, and reject this user unless an ACL allows \
+         it.";
     let help = Advice::from(why).then(add_super_user(controller, name, "On every controller,"));
     let finding = Finding::at(Code::KL706, user, message)
         .label("only on the brokers")

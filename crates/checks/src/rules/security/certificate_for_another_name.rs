@@ -48,19 +48,19 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             Some(_) => format!(
                 "Write subjectAltName={kind}:{host} into a file, with all other names, and give it to `openssl x509` with -extfile."
             ),
-            None => format!("Make a new one that has this name too: {option}={kind}:{host}"),
+            None => format!("Create a new certificate that includes this name: {option}={kind}:{host}"),
         };
         let message =
             format!("{} advertises {host}, but its certificate is not valid for that name", node.title());
         let finding = Finding::at(Code::KL730, advertised.listener.entry, message)
             .label("clients check this name")
-            .help(format!("Clients refuse the certificate: `{says}`. {advice}"))
+            .help(format!("Clients reject the certificate: `{says}`. {advice}"))
             .key(advertised.setting.key())
             .node(node)
             .related_if(certificate.signed_at, "signs it without alternative names");
         out.push(certificate.names.counted().fold(finding, |f, name| match name.as_str() {
             own if own == host => {
-                f.related_text(name, "an address only counts as an alternative name of type IP")
+                f.related_text(name, "an IP address must be a subject alternative name of type IP")
             }
             own => f.related_text(name, format!("the certificate is for {own}")),
         }));

@@ -61,7 +61,7 @@ fn no_common_version(cx: &OneCluster<'_>, calls: &[Call<'_>]) -> Option<Finding>
         theirs.value
     );
     let finding = Finding::at(Code::KL233, own.place(), message)
-        .label("the versions of TLS on this node")
+        .label("the TLS versions on this node")
         .related_value(theirs.place(), format!("on {}", controller.node.title()))
         .help("The TLS handshake fails (protocol_version), so the node never registers.")
         .advise(

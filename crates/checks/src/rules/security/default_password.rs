@@ -36,16 +36,19 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         if !login.password.as_deref().is_some_and(|p| KNOWN.contains(&p.to_ascii_lowercase().as_str())) {
             continue;
         }
-        let message =
-            format!("{} logs in to other nodes as {} with a well-known password", node.title(), login.user);
+        let message = format!(
+            "{} authenticates to other nodes as {} with a well-known password",
+            node.title(),
+            login.user
+        );
         let label =
             if is_images(node) { "the image's default, or one from an example" } else { "from an example" };
         let finding = Finding::at(Code::KL709, login.place, message)
             .label(label)
             .severity(if cx.settings_of(node).production { Severity::Warning } else { Severity::Info })
             .help(
-                "Anyone who can reach the listener can log in with the rights of a broker. Choose a \
-                     password of your own, and set it on all nodes.",
+                "Anyone who can reach the listener can authenticate with a broker's permissions. Choose a \
+                 password of your own, and set it on all nodes.",
             )
             .key(login.key.unwrap_or("sasl.jaas.config"));
         out.push(finding);

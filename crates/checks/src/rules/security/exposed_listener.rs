@@ -43,7 +43,7 @@ fn without_login(cx: &OneNode<'_>, listener: &Listener<'_>) -> Option<Finding> {
     let (node, name) = (cx.node, listener.name);
     listener.host().filter(|host| !address::is_loopback(host))?;
     let who = match is_reachable(cx, listener) {
-        true => "everybody who can reach it",
+        true => "anyone who can reach it",
         false if has_neighbours(cx) => "every container on its network",
         false => return None,
     };
@@ -55,8 +55,9 @@ fn without_login(cx: &OneNode<'_>, listener: &Listener<'_>) -> Option<Finding> {
         "PLAINTEXT" => (
             "PLAINTEXT",
             format!(
-                "Whoever connects can read, write and delete, and nothing is encrypted. Map {name} to SASL_SSL in {}, and give it a \
-                 key store and users (`kraftlint explain KL708` shows the settings).{or}",
+                "Anyone who connects can read, write and delete, and nothing is encrypted. Map {name} to \
+                 SASL_SSL in {}, and give it a key store and users (`kraftlint explain KL708` shows the \
+                 settings).{or}",
                 spelled(node, "listener.security.protocol.map")
             ),
         ),
@@ -67,16 +68,19 @@ fn without_login(cx: &OneNode<'_>, listener: &Listener<'_>) -> Option<Finding> {
                 .known()
                 .filter(|auth| node.is_complete() && !auth.eq_ignore_ascii_case("required"))?;
             let help = format!(
-                "TLS encrypts, but lets in clients without a certificate. Give each client and node a key store, then set {} to required.",
+                "TLS encrypts, but accepts clients without a certificate. Give each client and node a key \
+                 store, then set {} to required.",
                 spelled(node, key)
             );
             ("SSL without client certificates", help)
         }
         _ => return None,
     };
-    let help = of_operator(node)
-        .map_or(help, |operator| format!("Whoever connects can read, write and delete. {}", operator.login));
-    let message = format!("{name} of {} has no login, and is open to {who}", node.title());
+    let help = of_operator(node).map_or(help, |operator| {
+        format!("Anyone who connects can read, write and delete. {}", operator.login)
+    });
+    let message =
+        format!("the listener {name} of {} has no authentication, and is open to {who}", node.title());
     Some(Finding::at(Code::KL708, listener.entry, message).label(protocol).help(help))
 }
 

@@ -27,17 +27,22 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             out.push(commas(node, entry));
         } else if text.starts_with("User:") && text.contains(", ") && text.contains('=') {
             let message =
-                format!("super.users of {node} has a name with blanks, which matches no certificate");
-            out.push(finding(entry, message, "blanks after commas").help(
-                "Kafka writes the name of a certificate without them, CN=kafka,OU=Data, so this user has no special rights. Remove the blanks.",
+                format!("super.users of {node} has a name with spaces, which matches no certificate");
+            out.push(finding(entry, message, "spaces after commas").help(
+                "Kafka writes a certificate's subject without spaces, as in CN=kafka,OU=Data, so this user \
+                 is not a super user. Remove the spaces.",
             ));
         } else if let Some((rules, user)) = renamed(node, text, &setting.value) {
             let message = format!(
-                "super.users of {node} has the whole name of a certificate, but Kafka calls that user {user}"
+                "super.users of {node} has a full certificate subject, but Kafka maps that subject to the \
+                 user {user}"
             );
             let finding =
                 finding(entry, message, "matches nobody").related_value(rules.place(), "shortens the name");
-            out.push(finding.help(format!("Kafka compares the names after the rules, so this user has no special rights. Write User:{user}.")));
+            out.push(finding.help(format!(
+                "Kafka compares names after applying the mapping rules, so this user is not a super user. \
+                 Write User:{user}."
+            )));
         } else if kind.is_none() && !placeholder::is_blanked(text) {
             let message = format!("super.users of {node} has the entry `{text}`, which has no type");
             let finding = finding(entry, message, "write User: before the name").help(
@@ -50,7 +55,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         {
             let message = format!("super.users of {node} has the entry `{text}`, which matches nobody");
             let finding = finding(entry, message, "the type must be exactly User").help(
-                "Kafka compares the type with User, letter by letter, so this user has no special rights. Write User:NAME, without quotes.",
+                "The type must be exactly User, so this user is not a super user. Write User:NAME, without \
+                 quotes.",
             );
             out.push(finding);
         }
@@ -67,7 +73,8 @@ pub(super) fn joined_users(entry: &str) -> impl Iterator<Item = &str> {
 
 /// The finding for an `entry` with several users.
 pub(super) fn commas(node: &Node, entry: Slice<'_>) -> Finding {
-    let message = format!("super.users of {node} separates users with commas, so it names a single one");
+    let message =
+        format!("super.users of {node} separates users with commas, so Kafka reads them as one user");
     Finding::at(Code::KL705, entry, message).label("one long name to Kafka").key("super.users").help(
         "None of them is a super user, and the nodes themselves may be locked out. Separate the entries with semicolons: \
          User:admin;User:broker.",

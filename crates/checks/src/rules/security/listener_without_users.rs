@@ -23,12 +23,15 @@ fn other_module(node: &Node, listener: &Listener<'_>, mechanism: &str) -> Option
         return None;
     }
     let simple = wrong.rsplit('.').next().unwrap_or(wrong);
-    let message =
-        format!("nobody can log in at {} of {node} with {mechanism}: {simple} is not for it", listener.name);
+    let message = format!(
+        "no client can authenticate on the listener {} of {node} with {mechanism}: {simple} is for \
+             another mechanism",
+        listener.name
+    );
     let finding = Finding::at(Code::KL717, module.place, message)
         .label("the module of another mechanism")
         .related_value(listener.entry, "the listener")
-        .help(format!("The broker starts, but refuses every login. Write {right}."))
+        .help(format!("The broker starts, but authentication always fails. Write {right}."))
         .node(node)
         .key(module.key.unwrap_or("sasl.jaas.config"));
     Some(finding)
@@ -66,13 +69,16 @@ pub(super) fn enables(node: &Node, listener: &str, mechanism: &str) -> bool {
 }
 
 fn finding(node: &Node, listener: &Listener<'_>, module: &Module<'_>) -> Finding {
-    let message = format!("nobody can log in at {} of {node}: its login module has no users", listener.name);
+    let message = format!(
+        "no client can authenticate on the listener {} of {node}: its login module has no users",
+        listener.name
+    );
     Finding::at(Code::KL717, module.place, message)
         .label("no user_NAME")
         .related_value(listener.entry, "the listener")
         .help(
-            "username and password are only what the broker itself shows to others. For each user of this listener, add an option such as \
-             user_alice=\"password\".",
+            "username and password are only the broker's own credentials. For each user of this listener, \
+             add an option such as user_alice=\"password\".",
         )
         .node(node)
         .key(module.key.unwrap_or("sasl.jaas.config"))

@@ -49,16 +49,17 @@ fn finding(node: &Node) -> Option<Finding> {
     };
     let key = format!("{prefix}remote.log.metadata.common.client.{missing}");
     let message = format!(
-        "tiered storage on {node} connects to the listener {name} with {protocol}, but has no login of its own"
+        "tiered storage on {node} connects to the listener {name} with {protocol}, but has no credentials \
+         of its own"
     );
     let finding = Finding::at(Code::KL713, listener.place(), message)
-            .label(format!("{key} is not set"))
-            .help(format!(
-                "The clients for the remote log metadata do not use the broker's own login, so tiered storage does not start. Set \
-                 {prefix}remote.log.metadata.common.client.sasl.mechanism and sasl.jaas.config with the same prefix, or name a listener \
-                 without SASL."
-            ))
-            .key(LISTENER)
-            .key(key);
+        .label(format!("{key} is not set"))
+        .help(format!(
+            "The clients for the remote log metadata do not use the broker's own credentials, so tiered \
+                 storage does not start. Set {prefix}remote.log.metadata.common.client.sasl.mechanism and \
+                 sasl.jaas.config with the same prefix, or name a listener without SASL."
+        ))
+        .key(LISTENER)
+        .key(key);
     Some(finding)
 }

@@ -79,7 +79,7 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
                 Side::Brokers => Code::KL232,
             };
             let message = format!(
-                "{node} logs in at {at} with {mechanism}, which only accepts {}",
+                "{node} authenticates with {mechanism}, but {at} only accepts {}",
                 join_names(&enabled)
             );
             let finding = match by {
@@ -97,12 +97,15 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
             let own = own.as_ref()?;
             let (message, advice) = match why {
                 Misfit::User => (
-                    format!("{node} logs in at {at} as {}, a user that does not exist there", own.user),
+                    format!(
+                        "{node} authenticates to {at} as {}, but that user does not exist there",
+                        own.user
+                    ),
                     format!("Add user_{}=\"…\" with the same password to the login module there.", own.user),
                 ),
                 _ => (
                     format!(
-                        "{node} logs in at {at} as {}, but that user has another password there",
+                        "{node} authenticates to {at} as {}, but that user has a different password there",
                         own.user
                     ),
                     match (server.node.has_bitnami_users(&listener.0), call.side) {
@@ -117,7 +120,7 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
                 ),
             };
             Finding::at(Code::KL712, own.place, message)
-                .label("the login of this node")
+                .label("this node's credentials")
                 .related_value(place, format!("the users of {other}"))
                 .help(format!("{result} {advice}"))
                 .key(own.key.unwrap_or("sasl.jaas.config"))
@@ -143,11 +146,12 @@ fn without_user(call: &Call<'_>, mechanism: &str) -> Option<Finding> {
 
     let option = module.entry.lacks()?;
     let message = format!(
-        "{} logs in to other nodes on {}, but its login module there has no {option}",
+        "{} authenticates to other nodes on {}, but its login module there has no {option}",
         node.title(),
         call.listener
     );
-    let help = "Options that begin with user_ only say who may log in here. Add the options username and password for the node itself.";
+    let help = "Options that begin with user_ only define who may authenticate on this listener. Add the options \
+         username and password for the node itself.";
     let finding = Finding::at(Code::KL712, module.place, message).label("incomplete").help(help);
     let effect = if call.side == Side::Controllers { Effect::CannotJoin } else { Effect::Misbehaves };
     let harm = if call.side == Side::Controllers { Harm::Refuses } else { Harm::NoReplication };

@@ -159,16 +159,19 @@ fn finding(call: &Call<'_>, server: &Call<'_>, guard: &Guard<'_>, user: &str) ->
         .label(if guard.users.is_some() { "lacks the nodes' own user" } else { "super.users is not set" })
         .related_value(guard.authorizer.place(), "turns on authorization");
     finding = match call.login() {
-        Some(login) => finding.related_value(login.place, "the user with which it logs in"),
+        Some(login) => finding.related_value(login.place, "the user that it authenticates as"),
         None if user == SUBJECT => {
             finding.related_value(call.place, "the user is the subject of its certificate")
         }
-        None => finding
-            .related_value(call.place, format!("{} has no login, so the user is ANONYMOUS", call.protocol)),
+        None => finding.related_value(
+            call.place,
+            format!("{} has no authentication, so the user is ANONYMOUS", call.protocol),
+        ),
     };
     let result = match call.side {
         Side::Controllers if guard.is_open => {
-            "The controllers never elect a leader, because allow.everyone.if.no.acl.found only counts once they have one."
+            "The controllers never elect a leader, because allow.everyone.if.no.acl.found only takes effect \
+             once there is a leader."
         }
         Side::Controllers => "The controllers refuse its requests, and it shuts down or never registers.",
         Side::Brokers => {
@@ -178,7 +181,7 @@ fn finding(call: &Call<'_>, server: &Call<'_>, guard: &Guard<'_>, user: &str) ->
     };
     let caution = match user {
         "ANONYMOUS" => {
-            "This also gives all rights to clients without a login, so SASL between the nodes is safer."
+            "This also gives all rights to unauthenticated clients, so SASL between the nodes is safer."
         }
         SUBJECT => {
             "Without ssl.principal.mapping.rules, this is the whole subject of a node's certificate: \

@@ -25,11 +25,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             }
             Side::Brokers => (
                 Effect::Misbehaves,
-                "The TLS handshake fails, so the brokers do not copy data from each other.",
+                "The TLS handshake fails, so the brokers cannot replicate from each other.",
             ),
         };
         let message = format!(
-            "{} has no certificate to show, but {} requires one",
+            "{} has no client certificate, but {} requires one",
             call.node.title(),
             server.node.title()
         );

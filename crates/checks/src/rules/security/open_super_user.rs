@@ -23,16 +23,16 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let open = listeners.iter().find(|l| protocol(l.name) == "PLAINTEXT" && is_reachable(cx, l));
     let Some(open) = open else { return };
     let message = format!(
-        "whoever connects to {} of {} may do everything, whatever the ACLs say",
+        "anyone who connects to the listener {} of {} has full access, regardless of ACLs",
         open.name,
         node.title()
     );
     let finding = Finding::at(Code::KL720, users.place(), message)
         .label("User:ANONYMOUS is a super user")
-        .related_value(open.entry, "needs no login, so the user is ANONYMOUS")
+        .related_value(open.entry, "has no authentication, so the user is ANONYMOUS")
         .help(
-            "If the nodes need this listener themselves, let nobody else reach it, or give it a login, too. Then take \
-             User:ANONYMOUS out of super.users.",
+            "If the nodes need this listener themselves, block all other access to it, or enable \
+             authentication on it. Then remove User:ANONYMOUS from super.users.",
         )
         .keys([users.key(), "listeners"]);
     out.push(finding);

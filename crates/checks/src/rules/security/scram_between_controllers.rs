@@ -17,13 +17,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     });
     let Some((call, mechanism, by)) = found else { return };
     let message =
-        format!("the controllers log in to each other with {mechanism}, so they cannot elect a leader");
+        format!("the controllers authenticate to each other with {mechanism}, so they cannot elect a leader");
     let finding = Finding::at(Code::KL716, by.place(), message)
         .label("the users are in the cluster's metadata")
         .help(
-            "A SCRAM login needs a leader, but electing one needs a login. So once all controllers are \
-             down, the cluster cannot restart. Use PLAIN with TLS, or client certificates, between \
-             controllers.",
+            "SCRAM authentication needs a leader, but electing a leader needs authentication. So once all \
+             controllers are down, the cluster cannot restart. Use PLAIN with TLS, or client certificates, \
+             between controllers.",
         )
         .node(call.node)
         .key(by.key());

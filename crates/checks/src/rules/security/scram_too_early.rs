@@ -5,7 +5,8 @@
 use crate::base::platform::bitnami_logins::source_of_mechanisms;
 use crate::base::prelude::*;
 
-const HELP: &str = "Before 3.5, a cluster in KRaft mode knows no SCRAM users, so every such login fails. Upgrade Kafka, or use PLAIN with TLS.";
+const HELP: &str = "Before Kafka 3.5, KRaft mode cannot store SCRAM users, so SCRAM authentication always fails. Upgrade \
+     Kafka, or use PLAIN with TLS.";
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -25,7 +26,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     };
     let mechanism = setting.value.as_str().trim();
     let message = format!(
-        "{} logs in with {mechanism}, which needs Kafka 3.5 or later without ZooKeeper",
+        "{} authenticates with {mechanism}, which needs Kafka 3.5 or later without ZooKeeper",
         node.title()
     );
     let finding = Finding::at(Code::KL731, setting.place(), message)

@@ -35,14 +35,14 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
         let user = call.login().map(|login| login.user);
         let message = format!(
-            "{} logs in to other nodes with {mechanism}, but nothing creates its user{}",
+            "{} authenticates to other nodes with {mechanism}, but nothing creates its user{}",
             call.node.title(),
             user.as_ref().map(|user| format!(" {user}")).unwrap_or_default()
         );
         let finding = Finding::at(Code::KL710, by.place(), message)
             .label("the users are in the cluster's metadata")
             .related(place, "formats the directory without --add-scram")
-            .help("The nodes cannot log in to each other.")
+            .help("The nodes cannot authenticate to each other.")
             .advise(format_with_user(mechanism, user.as_deref()))
             .precaution(create_user(cx, call.node, mechanism, user.as_deref()))
             .node(call.node)
@@ -89,12 +89,15 @@ fn only_on_brokers(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
 
     let controller = controllers.first()?;
     let message = format!(
-        "the brokers log in to each other as `{user}`, but no controller is formatted with that user"
+        "the brokers authenticate to each other as `{user}`, but no controller is formatted with that user"
     );
     let finding = Finding::new(Code::KL710, controller.formats.first()?.span, message)
         .label(format!("formats {controller} without the user"))
         .related(*created.first()?, "has no effect on a broker")
-        .help("Only the format commands of the controllers create users, so the brokers cannot log in to each other.")
+        .help(
+            "Only the format commands of the controllers create users, so the brokers cannot authenticate \
+             to each other.",
+        )
         .advise(format_with_user(mechanism, Some(&user)))
         .precaution(create_user(cx, call.node, mechanism, Some(&user)))
         .harm(Harm::NoReplication);
@@ -126,7 +129,9 @@ fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
             Some((command, difference)) => {
                 let (fault, advice) = difference.words(mechanism);
                 (
-                    format!("{node} logs in to other nodes as `{user}`, but that user is created {fault}"),
+                    format!(
+                        "{node} authenticates to other nodes as `{user}`, but that user is created {fault}"
+                    ),
                     command,
                     "creates the user",
                     advice.to_owned(),
@@ -141,7 +146,8 @@ fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
             }
             None => (
                 format!(
-                    "{node} logs in to other nodes as `{user}`, but nothing creates that user for {mechanism}"
+                    "{node} authenticates to other nodes as `{user}`, but nothing creates that user for \
+                     {mechanism}"
                 ),
                 format.span,
                 "only creates other users",
@@ -150,9 +156,9 @@ fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
             ),
         };
     let finding = Finding::at(Code::KL710, login.place, message)
-        .label("the login of the node")
+        .label("the node's credentials")
         .related(command, label)
-        .help("The nodes cannot log in to each other at the first start.")
+        .help("The nodes cannot authenticate to each other when they first start.")
         .advise(advice)
         .precaution(precaution);
     Some(finding.node(call.node).key(login.key.unwrap_or("sasl.jaas.config")))
@@ -166,8 +172,8 @@ fn format_with_user(mechanism: &str, user: Option<&str>) -> String {
 }
 
 fn create_user(cx: &OneCluster<'_>, node: &Node, mechanism: &str, user: Option<&str>) -> Caution {
-    let lead =
-        "If the cluster has data, first create the user: while the nodes still have their earlier login,";
+    let lead = "If the cluster has data, first create the user: while the nodes still use their previous \
+         credentials,";
     let steps = Tools::of_cluster(cx, node).run_after(lead, scram_users::create(Some(mechanism), user));
     Caution::Procedure { stake: "If the cluster has data, reformatting would erase it", page: None, steps }
 }

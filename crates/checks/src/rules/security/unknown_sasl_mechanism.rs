@@ -38,8 +38,8 @@ fn finding(node: &Node, setting: &Setting, name: Slice<'_>, text: &str) -> Optio
         return Some(finding.severity(Severity::Info).help(help));
     }
     Some(finding.help(
-        "No client can log in with it, and Kafka does not start if a mechanism has no login. Use PLAIN, \
-         SCRAM-SHA-256, SCRAM-SHA-512, GSSAPI or OAUTHBEARER, in capitals.",
+        "No client can authenticate with it, and Kafka does not start if a mechanism has no JAAS \
+         configuration. Use PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, GSSAPI or OAUTHBEARER, in upper case.",
     ))
 }
 

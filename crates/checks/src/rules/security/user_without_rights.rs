@@ -39,7 +39,7 @@ fn without_certificates(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
             .label(format!("{KEY} is none"))
             .related_value(users.place(), "users are named after their certificates")
             .help(
-                "Rights of other users do not count there, so requests fail with \
+                "The ACLs of other users do not apply there, so requests fail with \
                  TopicAuthorizationException.",
             )
             .advise(
@@ -71,17 +71,19 @@ fn finding<'m>(
     }
     let grant = Task::GrantRights { user: user.to_owned() };
     let name = caller_of(connection);
-    let message = format!("{name} connects as User:{user}, which has no rights: nothing here gives it any");
+    let message = format!(
+        "{name} connects as User:{user}, but nothing in these files grants that user any permissions"
+    );
     let place = setting.map_or(connection.asked, |s| s.place());
     let finding = Finding::at(Code::KL719, place, message)
-        .label(if setting.is_some() { "its user" } else { "a listener without a login" })
+        .label(if setting.is_some() { "its user" } else { "a listener without authentication" })
         .related_value(guard.authorizer.place(), "turns on authorization")
-        .related_if(guard.users, "the users who may do everything")
+        .related_if(guard.users, "the super users")
         .help(
             "Requests fail with TopicAuthorizationException or GroupAuthorizationException, unless ACLs \
              exist already.",
         )
-        .advise(Tools::of(cx, answer.node).run_after("To give the user rights,", grant))
+        .advise(Tools::of(cx, answer.node).run_after("To grant the user permissions,", grant))
         .node(answer.node)
         .key(setting.map_or(connection.key, |s| s.key()));
     Some(finding)

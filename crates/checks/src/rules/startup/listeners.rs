@@ -82,7 +82,7 @@ pub(super) fn same_port(port: i32, listener: &Listener<'_>, first: &Listener<'_>
         .label("the same port")
         .related_value(first.entry, "the first one")
         .help("Kafka refuses to start if two listeners use the same port.")
-        .advise("Give each its own.")
+        .advise("Give each listener its own port.")
         .key(LISTENERS)
 }
 
@@ -323,7 +323,7 @@ pub(super) fn opens_controllers(cx: &Context<'_>, node: &Node, listener: &Listen
         .keys([LISTENERS, CONTROLLERS, ROLES]);
     if is_listed_as_controller(cx.model, node) {
         return finding.related_if(node.settings.get(ROLES), "lacks the role controller").advise(
-            "The list of controllers has this node, so keep the listener, and make the node a controller.",
+            "This node is listed as a controller, so keep the listener, and make the node a controller.",
         );
     }
 
@@ -366,7 +366,7 @@ pub(super) fn name_twice(node: &Node, name: Slice<'_>) -> Finding {
 
 /// KL223.
 pub(super) fn advertises_controllers(node: &Node, listener: &Listener<'_>) -> Finding {
-    let message = format!("{node} advertises the controllers' listener {}", listener.name);
+    let message = format!("{node} advertises the controller listener {}", listener.name);
     Finding::at(Code::KL223, listener.entry, message)
         .label("not for clients")
         .help(
@@ -406,7 +406,7 @@ pub(super) fn inherits_wildcard_of_controller(node: &Node, listener: &Listener<'
     unroutable(node, listener, message, LISTENERS)
         .key(ADVERTISED)
         .help(format!(
-            "Kafka 3.9.0 takes this address for an advertised one, and refuses to start (KAFKA-18281). \
+            "Kafka 3.9.0 treats this address as an advertised one, and refuses to start (KAFKA-18281). \
              Leave the host empty, as in {}://:{}, or run 3.9.1 or later.",
             listener.name, listener.port_text
         ))
@@ -474,7 +474,7 @@ pub(super) fn no_inter_broker(node: &Node, inter: &InterBroker<'_>, offered: &[&
     let verb = if advertised.is_some() { "advertises" } else { "opens" };
     let message = match inter {
         InterBroker::Default => format!(
-            "brokers talk to each other on the listener PLAINTEXT by default, but {node} only {verb} {}",
+            "the inter-broker listener defaults to PLAINTEXT, but {node} only {verb} {}",
             join_names(offered)
         ),
         _ => format!(
@@ -537,8 +537,8 @@ pub(super) fn control_plane(node: &Node, setting: &Setting) -> Finding {
         .help(if kraft {
             "Kafka refuses to start with this setting. Remove it: in KRaft mode, controller.listener.names takes its place."
         } else {
-            "Kafka refuses to start. Add this listener to listeners, advertised.listeners and listener.security.protocol.map, and use \
-             another one between brokers."
+            "Kafka refuses to start. Add this listener to listeners, advertised.listeners and \
+             listener.security.protocol.map, and use a different one as the inter-broker listener."
         })
         .key("control.plane.listener.name")
 }

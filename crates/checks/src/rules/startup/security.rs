@@ -77,7 +77,7 @@ fn mechanism(node: &Node, listener: &str, evidence: &Setting) -> Option<Finding>
         return None;
     }
     let message = format!(
-        "brokers log in to each other with {wanted}, but {node} {}",
+        "brokers authenticate to each other with {wanted}, but {node} {}",
         if list.is_empty() {
             "enables no mechanism".to_owned()
         } else {
@@ -87,11 +87,12 @@ fn mechanism(node: &Node, listener: &str, evidence: &Setting) -> Option<Finding>
     let listed_in =
         enabled.map_or_else(|| spelled(node, ENABLED), |setting| setting.name.as_str().to_owned());
     let advice = match (enabled, list.as_slice()) {
-        (Some(_), [only]) => Assignments::one(node, KEY, only)
-            .advice_after(format!("You can add {wanted} to {listed_in} and set up its login. Otherwise,")),
+        (Some(_), [only]) => Assignments::one(node, KEY, only).advice_after(format!(
+            "You can add {wanted} to {listed_in} and add its JAAS configuration. Otherwise,"
+        )),
         _ => format!(
-            "Set {} to an enabled mechanism (letter case matters), or add {wanted} to {listed_in} and give \
-             it a login.",
+            "Set {} to an enabled mechanism (letter case matters), or add {wanted} to {listed_in} and add \
+             its JAAS configuration.",
             spelled(node, KEY)
         )
         .into(),

@@ -42,15 +42,15 @@ fn not_expanded(node: &Node) -> Option<Finding> {
     let directory = list::filled(setting.value.slice()).find(is_for_shell)?;
     let message = format!("{} of {node} is `{directory}`, which Kafka takes literally", setting.key());
     let finding = Finding::at(Code::KL301, directory, message)
-            .label("not replaced by a path")
-            .help(
-                "Kafka creates a folder with this name in the folder where it is started, so the data seems to be gone if it is started from \
-                 elsewhere. Write the whole path, beginning with a slash.",
-            )
-            .severity(Severity::Warning)
-            .effect(Effect::DataAtRisk, None)
-            .node(node)
-            .key(setting.key());
+        .label("not replaced by a path")
+        .help(
+            "Kafka creates a directory with this name in its working directory, so the data seems to be \
+                 gone if it is started from elsewhere. Use an absolute path.",
+        )
+        .severity(Severity::Warning)
+        .effect(Effect::DataAtRisk, None)
+        .node(node)
+        .key(setting.key());
     Some(finding)
 }
 
@@ -60,8 +60,7 @@ fn empty_metadata_dir(node: &Node) -> Option<Finding> {
         .settings
         .get("metadata.log.dir")
         .filter(|s| s.origin == Origin::File && s.value.as_str().trim().is_empty())?;
-    let message =
-        format!("metadata.log.dir of {node} is empty, which means the folder where Kafka is started");
+    let message = format!("metadata.log.dir of {node} is empty, which means Kafka's working directory");
     let finding = Finding::at(Code::KL301, setting.place(), message)
         .label("does not fall back to log.dirs")
         .help("Kafka writes the cluster's metadata there, and does not find it if it is started from elsewhere. Remove the line, or write an absolute path.")

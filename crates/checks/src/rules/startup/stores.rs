@@ -27,11 +27,12 @@ fn look(channel: &Channel<'_>, found: &mut Sink) {
     let faults = [key_store(channel), trust_store(channel)];
     let refused = faults.iter().flatten().map(|(setting, fault)| {
         Finding::at(Code::KL703, setting.place(), format!("{} {fault}", setting.key()))
-            .label("Kafka refuses this")
+            .label("Kafka rejects this")
             .related_value(channel.place, format!("used by the listener {}", channel.name))
             .help(
-                "Kafka loads the stores when it opens the listener, and stops. Set both the location and the \
-                 password of the store, or neither if its type is PEM and its keys are in the settings.",
+                "Kafka loads the stores when it opens the listener, and fails to start. Set both the \
+                 location and the password of the store, or neither if its type is PEM and its keys are in \
+                 the settings.",
             )
             .key(setting.key())
     });
@@ -73,7 +74,7 @@ fn no_key_store(channel: &Channel<'_>) -> Option<Finding> {
         .keys(["ssl.keystore.location", "listeners", "listener.security.protocol.map"]);
     let finding = match channel.node.variable("KAFKA_SSL_KEYSTORE_FILENAME") {
         Some((name, _)) => {
-            finding.related_text(name, "the image makes no ssl.keystore.location of this here")
+            finding.related_text(name, "the image does not derive ssl.keystore.location from this here")
         }
         None => finding,
     };
@@ -98,11 +99,15 @@ fn old_key_format(channel: &Channel<'_>) -> Option<Finding> {
 
     let then =
         if channel.setting("ssl.key.password").is_some() { ". Then remove ssl.key.password." } else { "" };
-    let finding = Finding::at(Code::KL703, key.name.slice(), format!("{} is not in PKCS#8 format", key.key()))
-        .label("has a key in OpenSSL's traditional format")
-        .related_value(channel.place, format!("used by the listener {}", channel.name))
-        .help(format!("Kafka stops with \"Private key could not be loaded\". Convert the key: openssl pkcs8 -topk8 -nocrypt -in old.pem -out new.pem{then}"))
-        .key(key.key());
+    let finding =
+        Finding::at(Code::KL703, key.name.slice(), format!("{} is not in PKCS#8 format", key.key()))
+            .label("has a key in OpenSSL's traditional format")
+            .related_value(channel.place, format!("used by the listener {}", channel.name))
+            .help(format!(
+                "Kafka fails with \"Private key could not be loaded\". Convert the key: openssl pkcs8 -topk8 \
+             -nocrypt -in old.pem -out new.pem{then}"
+            ))
+            .key(key.key());
     refusal(channel.node, VersionSet::all(), RefusedBy::Broker, finding)
 }
 

@@ -122,7 +122,8 @@ fn entries(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) 
 
 fn for_unlisted(cx: &Context<'_>, node: &Node) -> Advice {
     if id_on_disk(node) == node.id() {
-        return "Its disk has this id too, so keep it, and find out which voters the cluster has run with."
+        return "Its data directory has this id too, so keep it, and find out which voters the cluster has run \
+             with."
             .into();
     }
     // If another node lists it, its own list is more likely to be wrong.
@@ -148,8 +149,10 @@ fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<
         let mut ids: Vec<&str> = voters.iter().map(|v| v.id_text.as_str()).collect();
         ids.dedup();
         let nodes = if ids.len() == 1 { "node" } else { "nodes" };
-        let message =
-            format!("{node} has the id {id}, but its voter list only names {nodes} {}", join_names(&ids));
+        let message = format!(
+            "{node} (id {id}) is missing from its own voter list, which only has {nodes} {}",
+            join_names(&ids)
+        );
         let finding = Finding::at(Code::KL114, setting.place(), message)
             .label(format!("{id} is not in this list"))
             .related_value(id_setting.place(), "the id of this node")

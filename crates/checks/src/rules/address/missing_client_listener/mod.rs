@@ -91,10 +91,13 @@ fn finding(
     let message =
         format!("{node} advertises the listener {name}, but {} {verb} not", join_nodes(without.iter()));
     let mut finding = Finding::at(Code::KL236, advertised.listener.entry, message)
-        .label("not on every broker")
+        .label("missing on other brokers")
         .related(place, sign)
-        .help("A client only learns of the brokers that have its listener, so it cannot use the partitions that the others lead.")
-        .advise(format!("Give every broker a listener called {name}, each with an advertised address of its own."))
+        .help(
+            "Clients of this listener only discover the brokers that have it, so they cannot use partitions \
+             led by the others.",
+        )
+        .advise(format!("Add the listener {name} to every broker, each with its own advertised address."))
         .node(node)
         .key(name.to_owned());
     for (other, (setting, _)) in

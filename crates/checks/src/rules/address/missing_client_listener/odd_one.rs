@@ -7,8 +7,8 @@ use crate::base::prelude::*;
 use knowledge::kafka::jaas;
 use model::links::runs;
 
-const UNREACHABLE: &str =
-    "Clients that reach the other brokers cannot reach this one, nor the partitions that it leads.";
+const UNREACHABLE: &str = "Clients that reach the other brokers cannot reach this one, so they cannot use the partitions that it \
+     leads.";
 
 /// A listener of one broker.
 type Offer<'m> = (&'m Node, AdvertisedListener<'m>);
@@ -44,10 +44,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn judge(cx: &Context<'_>, name: &str, offers: &[Offer<'_>]) -> Option<Finding> {
-    const SAME: &str = "A client connects to every broker in the same way, so it cannot use the partitions that this one leads.";
+    const SAME: &str = "A client uses the same security settings for every broker, so it cannot use the partitions that \
+         this broker leads.";
     if let Some(odd) = lacking(offers, protocol) {
         let message = format!(
-            "{name} of {} speaks {}, but on the other brokers it speaks {}",
+            "the listener {name} uses a different protocol on {} ({}) than on the other brokers ({})",
             odd.node,
             odd.own.values.join(""),
             odd.lacking
@@ -57,8 +58,10 @@ fn judge(cx: &Context<'_>, name: &str, offers: &[Offer<'_>]) -> Option<Finding> 
         );
     }
     if let Some(odd) = lacking(offers, mechanisms) {
-        let message =
-            format!("{name} of {} does not accept {}, although the other brokers do", odd.node, odd.lacking);
+        let message = format!(
+            "the listener {name} of {} does not accept {}, although the other brokers do",
+            odd.node, odd.lacking
+        );
         return Some(
             odd.finding(message)
                 .help(format!("{SAME} Enable the same mechanisms on all brokers."))
@@ -67,8 +70,10 @@ fn judge(cx: &Context<'_>, name: &str, offers: &[Offer<'_>]) -> Option<Finding> 
     }
     if let Some(odd) = lacking(offers, users) {
         let user = odd.lacking.split('\n').next()?;
-        let message =
-            format!("{name} of {} refuses the login of {user}, which the other brokers accept", odd.node);
+        let message = format!(
+            "the listener {name} of {} rejects the credentials of {user}, which the other brokers accept",
+            odd.node
+        );
         return Some(
             odd.finding(message)
                 .help(format!("{SAME} Give all brokers the same users and passwords."))
@@ -78,7 +83,7 @@ fn judge(cx: &Context<'_>, name: &str, offers: &[Offer<'_>]) -> Option<Finding> 
     // An address of the machine works wherever one of the others does.
     let odd = lacking(offers, |offer| audience(cx, offer)).filter(|odd| odd.own.values != [MACHINES])?;
     let message = format!(
-        "{name} of {} is advertised for {}, but the other brokers advertise it for {}",
+        "the listener {name} of {} advertises an address for {}, but the other brokers advertise one for {}",
         odd.node,
         odd.own.values.join(""),
         odd.lacking

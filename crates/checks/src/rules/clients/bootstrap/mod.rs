@@ -89,10 +89,10 @@ fn to_controller(connection: &Connection<'_>, answer: Answer<'_>) -> Finding {
     let message =
         format!("{} connects to the controller listener of {}", caller_of(connection), node.title());
     let mut finding = Finding::at(Code::KL802, connection.asked, message)
-        .label("serves the quorum, not clients")
+        .label("for the controller quorum, not for clients")
         .help(
-            "Producers and consumers fail there at once (UnsupportedVersionException), and older \
-             admin clients time out.",
+            "Producers and consumers fail immediately (UnsupportedVersionException), and older admin \
+             clients time out.",
         )
         .advise("Use the address of a broker's listener instead.")
         .key(connection.key)
@@ -157,16 +157,16 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
     let message = match first.route {
         Route::NoListener(node) => {
             let port = asked.rsplit_once(':').map_or("", |(_, port)| port);
-            format!("{name} connects to port {port} of {}, where no listener answers", node.title())
+            format!("{name} connects to port {port} of {}, which has no listener on that port", node.title())
         }
 
-        _ => format!("{name} connects to `{asked}`, which is not a listener of the brokers here"),
+        _ => format!("{name} connects to `{asked}`, but no broker in these files listens there"),
     };
     let finding = Finding::at(Code::KL801, first.asked, message).key(first.key);
 
     let mut finding = finding
-        .label("no broker here answers")
-        .help("The client keeps trying to connect.")
+        .label("no broker at this address")
+        .help("The client keeps retrying, but never connects.")
         .advise("Use an address that a broker advertises, unless the client is meant for another cluster.");
     for node in cx.members().filter(|n| n.is_broker()).take(4) {
         let setting = node.settings.get("advertised.listeners").or_else(|| node.settings.get("listeners"));
@@ -201,7 +201,7 @@ fn name_of_other_project(cx: &OneCluster<'_>, connection: &Connection<'_>, other
         .label("only another Compose project has this name")
         .related_value(entry, "the listener in this project")
         .help(format!(
-            "The client cannot resolve the name. To use the broker of this project, write {address}."
+            "The client cannot resolve the name. To connect to this project's broker, use {address}."
         ))
         .replacing(connection.asked, &address);
     Some(finding)
@@ -209,19 +209,20 @@ fn name_of_other_project(cx: &OneCluster<'_>, connection: &Connection<'_>, other
 
 /// A name of the node that the program does not know where it runs.
 fn out_of_reach(cx: &OneCluster<'_>, connection: &Connection<'_>, node: &Node) -> Finding {
-    const APART: &str = "the two share no network";
-    const IN_PROJECT: &str = "Containers can resolve each other's names only on a network that both are on. Add such a network to both \
-        services under `networks`.";
-    const OTHER_PROJECT: &str = "Each Compose project has a network of its own, so its containers do not know the names of other projects. \
-        Add the broker's network to this project with `external: true`, and to the service under `networks`.";
-    const BY_DOCKER: &str = "`docker run` puts a container on Docker's default network, which knows no names. Add `--network` with the \
-        broker's network; that of a Compose project is called PROJECT_default.";
-    const OWN_MODE: &str = "Service names only resolve on the networks of Compose, and `network_mode` takes the broker off them. Remove \
-        `network_mode` from the broker.";
-    const ON_HOST: &str = "The names of services only count on the networks of Compose. Remove `network_mode: host`, or connect to a listener that \
-        is published and advertises localhost.";
-    const IN_SCRIPT: &str = "The names of services only count inside of containers. Run the tool with `docker compose exec`, or connect to a \
-        listener that is published and advertises localhost.";
+    const APART: &str = "they share no network";
+    const IN_PROJECT: &str = "Add a common network to both services under `networks`. Containers can only resolve each other's \
+         names on a shared network.";
+    const OTHER_PROJECT: &str = "Declare the broker's network in this project with `external: true`, and add it to the service's \
+         `networks`. Each Compose project has its own network, so names from other projects do not \
+         resolve.";
+    const BY_DOCKER: &str = "Add `--network` with the broker's network (PROJECT_default for a Compose project). Otherwise \
+         `docker run` uses Docker's default network, where container names do not resolve.";
+    const OWN_MODE: &str = "Remove `network_mode` from the broker. It takes the broker off the Compose networks, and service \
+         names only resolve there.";
+    const ON_HOST: &str = "Service names only resolve on Compose networks. Remove `network_mode: host`, or connect to a \
+         listener that is published and advertises localhost.";
+    const IN_SCRIPT: &str = "Service names only resolve inside containers. Run the tool with `docker compose exec`, or connect \
+         to a listener that is published and advertises localhost.";
 
     // The node's `network_mode`, if it is `bridge` or `none`.
     let mode = if node.stack == Stack::Container
@@ -238,9 +239,10 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &Connection<'_>, node: &Node) -
         Place::Container(_) if mode.is_some() => (APART, OWN_MODE.to_owned()),
         Place::Container(at) => match cx.model.missing_namespace(at, node, "") {
             Some(space) => (
-                "the two are in different namespaces",
+                "they are in different namespaces",
                 format!(
-                    "A short name only counts in its own namespace. Add .{space} to the name of the host."
+                    "A short Service name only resolves within its own namespace. Append .{space} to the \
+                     host name."
                 ),
             ),
             None if node.process.is_some_and(|own| own.deployment == at.deployment) => {
@@ -252,20 +254,17 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &Connection<'_>, node: &Node) -
         _ if connection.tool.is_some_and(|tool| tool.process().is_none()) => {
             ("it runs on the host", IN_SCRIPT.to_owned())
         }
-        _ => ("it is on the network of the host", ON_HOST.to_owned()),
+        _ => ("it uses the host network", ON_HOST.to_owned()),
     };
-    let message = format!(
-        "{} connects to {}, but {why}, so it cannot resolve the name",
-        caller_of(connection),
-        node.title()
-    );
+    let message =
+        format!("{} cannot resolve the host name of {}, because {why}", caller_of(connection), node.title());
     let finding = Finding::at(Code::KL801, connection.asked, message)
         .key(connection.key)
-        .label("unknown on the client's networks")
+        .label("does not resolve for this client")
         .help(help);
     match mode {
         Some(mode) => finding.related_text(mode, "takes the node off the project's network"),
-        None => finding.related(node.anchor, "the node"),
+        None => finding.related(node.anchor, "the node that it should reach"),
     }
 }
 
@@ -277,13 +276,13 @@ fn itself(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
         return None;
     }
     let message =
-        format!("{} looks for Kafka at `{asked}`, which is its own container", caller_of(connection));
+        format!("{} looks for Kafka at `{asked}`, which points to its own container", caller_of(connection));
     let (label, verb) = match connection.client.is_some_and(|client| client.asks_default) {
         true => (
-            "Spring gets no address of a broker, so it uses its default",
+            "no bootstrap server is set for Spring, so it uses its default",
             format!("Set {} to", connection.key),
         ),
-        false => ("in a container, this is the container itself", "Use".to_owned()),
+        false => ("points to the container itself", "Use".to_owned()),
     };
     let mut finding = Finding::at(Code::KL801, connection.asked, message).key(connection.key).label(label);
     let variables = cx.model.process(at).into_iter().flat_map(|process| &process.environment);
@@ -299,7 +298,7 @@ fn itself(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
     let advice = match for_container(cx, connection, at, meant.chain(cx.members())) {
         Some((entry, address)) => {
             finding = finding.related_value(entry, "the listener for other containers");
-            format!("{verb} the address of the broker's container: {address}.")
+            format!("{verb} the broker's container address, {address}.")
         }
         None if cx.cluster.nodes.is_empty() => format!(
             "Use an address that the broker advertises, or set {} if Kafka runs on the host.",
@@ -312,7 +311,7 @@ fn itself(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
     };
     Some(
         finding
-            .help("In a container, `localhost` is not the host, so the program keeps trying to connect.")
+            .help("In a container, `localhost` is the container itself, so the client never reaches Kafka.")
             .advise(advice),
     )
 }

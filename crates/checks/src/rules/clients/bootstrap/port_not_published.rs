@@ -54,19 +54,23 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
         return None;
     }
     let message = format!(
-        "{} connects to {}, but {} only has this port inside its container",
+        "{} connects to {}, but {} does not publish that port",
         caller_of(connection),
         connection.asked,
         node.title()
     );
     let advice = match node.advertised_listeners().iter().find(|other| is_for_host(cx, node, other)) {
         Some(other) => format!("Connect to localhost:{} instead.", other.listener.port_text),
-        None => "Add a listener that advertises localhost, publish its port under the same number, and connect to that one.".to_owned(),
+        None => {
+            "Add a listener that advertises localhost, publish its port under the same number, and connect \
+             to that port."
+                .to_owned()
+        }
     };
     let finding = Finding::at(Code::KL801, connection.asked, message)
         .label("not published on the host")
         .related_value(inner.opened.entry, "the listener")
-        .help("On the host, the program gets no connection.")
+        .help("Clients on the host can only reach published ports.")
         .advise(advice)
         .node(node)
         .key(connection.key);

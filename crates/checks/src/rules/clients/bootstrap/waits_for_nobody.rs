@@ -44,12 +44,12 @@ fn judge(cx: &OneDeployment<'_>, at: ProcessRef, command: &Command) -> Option<Fi
     );
     let advice = match cx.process_of(node)?.instance.ports.is_empty() {
         true => "Use the port of one of the listeners.",
-        false => "Between containers, published ports do not count: use the port of one of the listeners.",
+        false => "Use the port of one of the listeners: published ports do not apply between containers.",
     };
     let finding = Finding::new(Code::KL801, command.span, message)
         .label("never succeeds")
         .related_value(setting.place(), "its listeners")
-        .help("It waits forever.")
+        .help("The container waits forever.")
         .advise(advice)
         .key("command");
     Some(cx.about(node, finding))

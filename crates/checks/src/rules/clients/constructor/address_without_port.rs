@@ -47,7 +47,7 @@ fn several(neighbour: &Neighbour, servers: &Setting) -> Option<Finding> {
         let message = format!("{} takes only one address in {option}", neighbour.title());
         Finding::at(Code::KL804, servers.place(), message)
             .label("several addresses")
-            .help(format!("It stops with `too many colons in address`. Write {option} once for each broker."))
+            .help(format!("It fails with `too many colons in address`. Write {option} once for each broker."))
             .key(option)
     })
 }
@@ -62,7 +62,7 @@ fn bare(name: &str, program: &str, key: &Text, value: &Text) -> Option<Finding> 
     Some(
         Finding::at(Code::KL804, entry, format!("{name} has a bootstrap server without a port: {host}"))
             .label("no port")
-            .help(format!("{program} refuses such an address. Write host and port, such as `{host}:9092`."))
+            .help(format!("{program} rejects such an address. Write host and port, such as `{host}:9092`."))
             .key(key.as_str()),
     )
 }

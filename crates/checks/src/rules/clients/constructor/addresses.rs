@@ -10,7 +10,7 @@ pub(super) const CHECKS: &[Check] = &[
         keys: &["bootstrap.servers", "bootstrap.controllers"],
         clients: ALL,
         ask: servers,
-        help: "Name one or more brokers as host:port, separated by commas.",
+        help: "List one or more brokers as host:port, separated by commas.",
     },
     Check {
         code: Code::KL804,
@@ -22,7 +22,7 @@ pub(super) const CHECKS: &[Check] = &[
             }
             _ => Ok(None),
         },
-        help: "Name one or more controllers as host:port, separated by commas.",
+        help: "List one or more controllers as host:port, separated by commas.",
     },
 ];
 
@@ -44,11 +44,11 @@ fn servers<'c>(at: &At<'c>) -> Answer<'c> {
         if at.inside || path::file_name(&at.client.name) != at.client.kind.name() {
             return Err(super::Unknown);
         }
-        let message = "the file alone makes no client: it names no bootstrap.servers";
+        let message = "this file alone cannot configure a client, because it does not set bootstrap.servers";
         return Ok(Some(Fault { quiet: true, ..Fault::new(message) }));
     }
     if !written {
-        return fault_if(true, "bootstrap.servers names no server");
+        return fault_if(true, "bootstrap.servers lists no server");
     }
     entries(at, key)
 }
@@ -85,12 +85,12 @@ fn entries<'c>(at: &At<'c>, key: &str) -> Answer<'c> {
         at.text("bootstrap.resolve.timeout.ms")?.is_some() && at.number("bootstrap.resolve.timeout.ms")? > 0;
     match nowhere {
         Some(host) if (canonical || !somewhere) && !waits => Ok(Some(nobody(host))),
-        _ => fault_if(nowhere.is_none() && !somewhere, "bootstrap.servers names no server"),
+        _ => fault_if(nowhere.is_none() && !somewhere, "bootstrap.servers lists no server"),
     }
 }
 
 fn nobody(host: Slice<'_>) -> Fault<'_> {
-    Fault::at(host, format!("no machine can be called `{host}`"))
+    Fault::at(host, format!("`{host}` is not a valid host name"))
 }
 
 /// Hosts that never resolve: names under `.invalid` (RFC 2606), and text that is neither a name nor an address. Other names may or may

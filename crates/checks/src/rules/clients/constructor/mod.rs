@@ -247,15 +247,17 @@ fn diagnostic(
     let (severity, quiet) = (fault.severity, fault.quiet);
     let mut finding = match (fault.place, first) {
         (Some(place), _) if !place.is_empty() => {
-            Finding::at(check.code, place, fault.message).label("refused")
+            Finding::at(check.code, place, fault.message).label("rejected by the client")
         }
-        (_, Some(first)) => Finding::at(check.code, first.place(), fault.message).label("refused"),
+        (_, Some(first)) => {
+            Finding::at(check.code, first.place(), fault.message).label("rejected by the client")
+        }
         (_, None) => Finding::new(check.code, client.anchor, fault.message).label("the client"),
     };
     for setting in written {
         finding = finding.key(setting.key());
         if first.is_some_and(|f| f.key() != setting.key()) {
-            finding = finding.related_value(setting.place(), "has to fit this");
+            finding = finding.related_value(setting.place(), "must be compatible with this setting");
         }
     }
     finding.quiet = quiet;

@@ -14,7 +14,8 @@ pub(super) const CHECKS: &[Check] = &[
         keys: &["delivery.timeout.ms", "linger.ms", "request.timeout.ms"],
         clients: PRODUCER,
         ask: delivery,
-        help: "A message needs time to linger and to be sent once. Raise delivery.timeout.ms, or leave it out.",
+        help: "Raise delivery.timeout.ms, or remove it. It must cover the linger time and at least one \
+             request.",
     },
     Check {
         code: Code::KL804,
@@ -26,7 +27,7 @@ pub(super) const CHECKS: &[Check] = &[
                 "an idempotent producer must be allowed to retry",
             )
         },
-        help: "Leave retries out, or set enable.idempotence=false.",
+        help: "Remove retries, or set enable.idempotence=false.",
     },
     Check {
         code: Code::KL804,
@@ -40,7 +41,8 @@ pub(super) const CHECKS: &[Check] = &[
         keys: &["max.in.flight.requests.per.connection", "enable.idempotence", "transactional.id"],
         clients: PRODUCER,
         ask: in_flight,
-        help: "Set it to at most 5, or enable.idempotence=false. From Kafka 4.0 on idempotence counts as wanted unless it is switched off.",
+        help: "Set it to at most 5, or enable.idempotence=false. Since Kafka 4.0, this applies unless \
+             idempotence is explicitly disabled.",
     },
     Check {
         code: Code::KL804,
@@ -67,7 +69,7 @@ pub(super) const CHECKS: &[Check] = &[
                 "transaction.timeout.ms cannot be set with transaction.two.phase.commit.enable=true",
             )
         },
-        help: "With two-phase commit a transaction does not expire. Leave the timeout out.",
+        help: "With two-phase commit a transaction does not expire. Remove the timeout.",
     },
     Check {
         code: Code::KL804,
@@ -80,7 +82,7 @@ pub(super) const CHECKS: &[Check] = &[
                 "partitioner.rack.aware=true needs client.rack",
             )
         },
-        help: "Say in which rack the producer is, or leave partitioner.rack.aware out.",
+        help: "Set client.rack to the producer's rack, or remove partitioner.rack.aware.",
     },
     Check {
         code: Code::KL505,
@@ -106,7 +108,7 @@ pub(super) const CHECKS: &[Check] = &[
             let fault = Fault { quiet: true, ..Fault::new("enable.auto.commit=true needs a group.id") };
             Ok((alone && wanted).then_some(fault))
         },
-        help: "Without a group there is nowhere to commit to. Set group.id, or leave enable.auto.commit out.",
+        help: "Set group.id, or remove enable.auto.commit. Offsets can only be committed for a group.",
     },
     Check {
         code: Code::KL804,
@@ -117,7 +119,7 @@ pub(super) const CHECKS: &[Check] = &[
             let since = if at.is("group.protocol", "consumer")? { (3, 7, 0) } else { (4, 0, 0) };
             fault_if(empty && at.since(since), "group.id is empty")
         },
-        help: "Name the group, or leave group.id out: then the consumer has none.",
+        help: "Set a group name, or remove group.id to consume without a group.",
     },
     Check {
         code: Code::KL505,
@@ -170,8 +172,9 @@ pub(super) const CHECKS: &[Check] = &[
         ],
         clients: CONSUMER,
         ask: protocol,
-        help: "With group.protocol=consumer the brokers decide about sessions and assignment; group.remote.assignor is for that protocol \
-               alone, and share.… for share consumers. Leave out what does not belong to the protocol.",
+        help: "With group.protocol=consumer the brokers control sessions and assignment. \
+             group.remote.assignor only applies to that protocol, and the share.* settings only to share \
+             consumers. Remove the settings that do not apply.",
     },
     Check {
         code: Code::KL804,
@@ -182,7 +185,8 @@ pub(super) const CHECKS: &[Check] = &[
             let short = written && at.number("default.api.timeout.ms")? < at.number("request.timeout.ms")?;
             fault_if(short, "default.api.timeout.ms must not be lower than request.timeout.ms")
         },
-        help: "A call lasts at least as long as one request of it. Raise default.api.timeout.ms, or leave it out.",
+        help: "Raise default.api.timeout.ms, or remove it. An API call must have time for at least one \
+             request.",
     },
 ];
 

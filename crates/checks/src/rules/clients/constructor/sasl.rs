@@ -31,16 +31,19 @@ pub(super) const CHECKS: &[Check] = &[
             let empty = at.since((3, 3, 0)) && at.text("sasl.mechanism")? == Some("");
             fault_if(is_asked(at)? && empty, "sasl.mechanism is empty, though security.protocol needs SASL")
         },
-        help: "Name the mechanism that the listener takes: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER or GSSAPI.",
+        help: "Set the mechanism that the listener accepts: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER \
+             or GSSAPI.",
     },
     Check {
         code: Code::KL804,
         keys: &["sasl.jaas.config", "security.protocol", "sasl.mechanism"],
         clients: ALL,
         ask: login,
-        help: "Write one login module: sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username=\"…\" \
-               password=\"…\"; with the semicolon (for SCRAM org.apache.kafka.common.security.scram.ScramLoginModule). Only a program that \
-               is started with -Djava.security.auth.login.config needs none.",
+        help: "Write one login module: \
+             sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \
+             username=\"…\" password=\"…\"; with the semicolon (for SCRAM \
+             org.apache.kafka.common.security.scram.ScramLoginModule). This is not needed if the client is \
+             started with -Djava.security.auth.login.config.",
     },
 ];
 
@@ -64,7 +67,7 @@ fn login<'c>(at: &At<'c>) -> Answer<'c> {
             return Err(Unknown);
         }
         // The program may get its login from a JAAS file of the JVM.
-        let message = "security.protocol needs SASL, but sasl.jaas.config says no login";
+        let message = "security.protocol needs SASL, but sasl.jaas.config provides no credentials";
         return Ok(Some(Fault { severity: Severity::Warning, ..Fault::new(message) }));
     };
     let text = at.read(setting.value.as_str())?;
@@ -130,7 +133,7 @@ fn handlers(at: &At<'_>, entry: &Entry) -> Known<Option<&'static str>> {
             _ => mechanism,
         };
         if wanted != mechanism {
-            return Ok(Some("the callback handler does not serve this sasl.mechanism"));
+            return Ok(Some("the callback handler does not support this sasl.mechanism"));
         }
         if validates || handler == "OAuthBearerLoginCallbackHandler" {
             return endpoint(at, entry, validates);
@@ -155,7 +158,8 @@ fn handlers(at: &At<'_>, entry: &Entry) -> Known<Option<&'static str>> {
     if login_handler != UNSECURED_LOGIN {
         return Ok(Some("the login module of OAUTHBEARER gets no token from this callback handler"));
     }
-    Ok(unsecured::is_refused(at, entry)?.then_some("the options of the login module make no unsecured token"))
+    Ok(unsecured::is_refused(at, entry)?
+        .then_some("the options of the login module do not produce an unsecured token"))
 }
 
 /// Checks the settings of the handlers that call an endpoint. Its answer is unknown here.
@@ -172,7 +176,7 @@ fn endpoint(at: &At<'_>, entry: &Entry, validates: bool) -> Known<Option<&'stati
         return Ok(Some("the callback handler has no endpoint: sasl.oauthbearer.….endpoint.url"));
     };
     if !url.contains(':') {
-        return Ok(Some("the endpoint of the callback handler is no URL"));
+        return Ok(Some("the endpoint of the callback handler is not a URL"));
     }
     // A file with the key of a later release is for that release, if the client may run it.
     let is_meant = |key: &str| {
@@ -185,9 +189,7 @@ fn endpoint(at: &At<'_>, entry: &Entry, validates: bool) -> Known<Option<&'stati
     let has_assertion =
         ["sasl.oauthbearer.assertion.file", "sasl.oauthbearer.assertion.claim.iss"].into_iter().any(is_meant);
     if !validates && !known && !has_assertion && url.starts_with("http") {
-        return Ok(Some(
-            "the callback handler has no clientId and clientSecret to show to the token endpoint",
-        ));
+        return Ok(Some("the callback handler has no clientId and clientSecret for the token endpoint"));
     }
     Err(Unknown)
 }

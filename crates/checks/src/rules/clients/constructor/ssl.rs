@@ -5,8 +5,8 @@ use crate::base::diagnostic::Code;
 use knowledge::kafka::class::Found;
 use knowledge::kafka::pem::{self, Pem};
 
-const HELP: &str = "Kafka loads the stores when the client is made. A store in a file has a location and a password; certificates and keys in \
-                    the settings themselves need the type PEM, and neither.";
+const HELP: &str = "Kafka loads the stores when the client is created. A store in a file needs a location and a password. \
+     Inline certificates and keys need the type PEM, and no store location or store password.";
 
 pub(super) const CHECKS: &[Check] = &[
     Check {
@@ -36,14 +36,14 @@ pub(super) const CHECKS: &[Check] = &[
         help: HELP,
     },
     row(&["ssl.protocol"], |at| {
-        algorithm(at, "ssl.protocol", PROTOCOLS, "ssl.protocol is none that Java knows")
+        algorithm(at, "ssl.protocol", PROTOCOLS, "ssl.protocol has a value that Java does not support")
     }),
     row(&["ssl.keymanager.algorithm"], |at| {
         algorithm(
             at,
             "ssl.keymanager.algorithm",
             KEY_MANAGERS,
-            "ssl.keymanager.algorithm is none that Java knows",
+            "ssl.keymanager.algorithm has a value that Java does not support",
         )
     }),
     row(&["ssl.trustmanager.algorithm"], |at| {
@@ -51,7 +51,7 @@ pub(super) const CHECKS: &[Check] = &[
             at,
             "ssl.trustmanager.algorithm",
             TRUST_MANAGERS,
-            "ssl.trustmanager.algorithm is none that Java knows",
+            "ssl.trustmanager.algorithm has a value that Java does not support",
         )
     }),
     row(&["ssl.secure.random.implementation"], |at| {
@@ -59,7 +59,7 @@ pub(super) const CHECKS: &[Check] = &[
             at,
             "ssl.secure.random.implementation",
             RANDOMS,
-            "ssl.secure.random.implementation is none that Java knows",
+            "ssl.secure.random.implementation has a value that Java does not support",
         )
     }),
     row(&["ssl.provider"], provider),
@@ -71,7 +71,7 @@ const fn row(keys: &'static [&'static str], ask: for<'c> fn(&At<'c>) -> Answer<'
         keys,
         clients: ALL,
         ask,
-        help: "Leave it out: Java's own choice is right nearly everywhere.",
+        help: "Remove the setting: Java's default is almost always right.",
     }
 }
 
@@ -126,7 +126,7 @@ fn provider<'c>(at: &At<'c>) -> Answer<'c> {
     match at.text("ssl.provider")? {
         None | Some("SunJSSE") => Ok(None),
         Some(other) if OTHER_PROVIDERS.contains(&other) || more_algorithms(at)? => Err(Unknown),
-        Some(_) => fault_if(true, "ssl.provider is none of Java's that speaks SSL"),
+        Some(_) => fault_if(true, "ssl.provider is not one of Java's SSL providers"),
     }
 }
 
@@ -169,10 +169,10 @@ fn keystore<'c>(at: &At<'c>) -> Answer<'c> {
         (Some(_), None, _) => fault("ssl.keystore.key needs ssl.keystore.certificate.chain"),
         (Some(_), _, Some(_)) => fault("ssl.keystore.key and ssl.keystore.location cannot both be set"),
         (Some(_), ..) if password => {
-            fault("ssl.keystore.password cannot be set with PEM: only ssl.key.password")
+            fault("ssl.keystore.password cannot be set with PEM, which only uses ssl.key.password")
         }
         (Some(_), ..) if !key_password && !at.since((3, 3, 0)) => {
-            fault("ssl.keystore.key needs ssl.key.password, for a key without password is refused")
+            fault("ssl.keystore.key needs ssl.key.password, because a key without a password is rejected")
         }
         (Some(key), Some(chain), None) => {
             match (pem::private_key(key, key_password), pem::certificates(chain)) {
@@ -186,14 +186,14 @@ fn keystore<'c>(at: &At<'c>) -> Answer<'c> {
         }
         (None, Some(_), _) => fault("ssl.keystore.certificate.chain needs ssl.keystore.key"),
         (None, None, Some(_)) if is_pem && password => {
-            fault("ssl.keystore.password cannot be set with PEM: only ssl.key.password")
+            fault("ssl.keystore.password cannot be set with PEM, which only uses ssl.key.password")
         }
         (None, None, None) => {
             fault_if(password, "ssl.keystore.password is set, but ssl.keystore.location is not")
         }
         (None, None, Some("")) => fault("ssl.keystore.location is empty"),
         (None, None, Some(_)) if no_store_type(at, "ssl.keystore.type")? => {
-            fault("ssl.keystore.type is none that Java knows")
+            fault("ssl.keystore.type has a value that Java does not support")
         }
         (None, None, Some(_)) if is_pem => Err(Unknown),
         (None, None, Some(_)) if !password => fault("ssl.keystore.location needs ssl.keystore.password"),
@@ -223,7 +223,7 @@ fn truststore<'c>(at: &At<'c>) -> Answer<'c> {
         (None, Some(_)) if is_pem && password => fault("ssl.truststore.password cannot be set with PEM"),
         (None, Some("")) => fault("ssl.truststore.location is empty"),
         (None, Some(_)) if no_store_type(at, "ssl.truststore.type")? => {
-            fault("ssl.truststore.type is none that Java knows")
+            fault("ssl.truststore.type has a value that Java does not support")
         }
         (None, Some(_)) => Err(Unknown),
         (None, None) => {

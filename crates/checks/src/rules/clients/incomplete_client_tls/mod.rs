@@ -105,7 +105,7 @@ fn half_a_store(client: &Java<'_>) -> Option<Finding> {
     })?;
     let message = format!("{} has {}, but not {lacking}", client.name, set.name);
     let finding = Finding::at(Code::KL809, set.name.slice(), message)
-        .label("not enough alone")
+        .label("not enough on its own")
         .severity(Severity::Warning)
         .help(format!("Kafka's client refuses to start with only one of them. Set {lacking}."))
         .key(set.name.as_str());
@@ -119,7 +119,7 @@ fn no_certificate(client: &Java<'_>, protocol: &Setting, node: &Node, listener: 
         return None;
     }
     let message = format!(
-        "{} has no certificate to show, but the listener {listener} of {} requires one",
+        "{} has no client certificate, but the listener {listener} of {} requires one",
         client.name,
         node.title()
     );

@@ -10,10 +10,19 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let Some((at, process)) = at.and_then(|at| Some((at, cx.model.process(at)?))) else { continue };
         out.extend(stores(process, settings).find_map(|(file, password)| {
             let (other, first) = *known.entry((at.deployment, file.clone())).or_insert((name, password));
-            let message = format!("{} opens {} with another password than {}", mention(name), path::file_name(&file), mention(other));
-            let finding = Finding::at(Code::KL809, password.name.slice(), message).label("one password").related_text(&first.name, "another one for the same file");
-            let help = "A store has only one, so one of them fails with \"Password verification failed\". Use the same in both places.";
-            (first.value.as_str().trim() != password.value.as_str().trim()).then(|| finding.severity(Severity::Warning).help(help).key(password.name.as_str()))
+            let message = format!(
+                "{} opens {} with a different password than {}",
+                mention(name),
+                path::file_name(&file),
+                mention(other)
+            );
+            let finding = Finding::at(Code::KL809, password.name.slice(), message)
+                .label("one password")
+                .related_text(&first.name, "another one for the same file");
+            let help = "A store has only one password, so one of the two fails with \"Password verification \
+                 failed\". Use the same password in both places.";
+            (first.value.as_str().trim() != password.value.as_str().trim())
+                .then(|| finding.severity(Severity::Warning).help(help).key(password.name.as_str()))
         }));
     }
 }

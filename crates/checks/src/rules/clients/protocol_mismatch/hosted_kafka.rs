@@ -46,13 +46,14 @@ fn without_tls(
         format!("{name} uses {speaks} to connect to {}, which only accepts TLS on this port", service.name);
     let finding = match &own.protocol {
         Used::Set(by) => Finding::at(Code::KL803, by.setting.place(), message)
-            .label("decides the client's protocol")
+            .label("sets the client's protocol")
             .related_value(connection.asked, "needs TLS"),
         _ if !trusts_defaults(connection, own) => return None,
-        _ => Finding::at(Code::KL803, connection.asked, message).label("no setting turns TLS on"),
+        _ => Finding::at(Code::KL803, connection.asked, message).label("TLS is not enabled for this address"),
     };
     Some(finding.help(format!(
-        "The provider closes every connection. Turn on TLS for {name}: in most clients, set security.protocol to SASL_SSL, or to SSL if the provider uses no SASL login."
+        "The provider closes every connection. Enable TLS for {name}: in most clients, set \
+         security.protocol to SASL_SSL, or to SSL if the provider does not use SASL."
     )))
 }
 
@@ -64,13 +65,14 @@ fn without_login(connection: &Connection<'_>, service: &Service, own: &Credentia
     }
 
     let name = caller_of(connection);
-    let message = format!("{name} does not log in to {}, which demands SASL at this port", service.name);
+    let message =
+        format!("{name} does not authenticate to {}, which requires SASL on this port", service.name);
     let finding = Finding::at(Code::KL803, by.setting.place(), message)
         .label("TLS without SASL")
-        .related_value(connection.asked, "needs a login");
+        .related_value(connection.asked, "requires authentication");
     let or_else = service
         .sibling(|other| other.takes_certificates)
-        .map_or_else(String::new, |ports| format!(", or log in with a certificate at {ports}"));
+        .map_or_else(String::new, |ports| format!(", or authenticate with a client certificate on {ports}"));
     Some(finding.help(format!(
         "The provider closes every connection. Set the protocol of {name} to SASL_SSL and its mechanism to \
          {usual}{or_else}."
@@ -85,22 +87,27 @@ fn other_mechanism(connection: &Connection<'_>, service: &Service, own: &Credent
         return None;
     }
     let has = match service.mechanisms {
-        [] => "has no SASL".to_owned(),
+        [] => "does not support SASL".to_owned(),
         all => format!("only accepts {}", join_names(all)),
     };
     let advice = match service.sibling(|other| other.mechanisms.contains(&"SCRAM-SHA-512")) {
-        Some(ports) => format!("For a user and a password, use SCRAM-SHA-512 and {ports}."),
+        Some(ports) => {
+            format!("To authenticate with a user name and password, use SCRAM-SHA-512 and {ports}.")
+        }
         None => format!("Set the mechanism to {}.", service.mechanisms.join(" or ")),
     };
-    let message =
-        format!("{} logs in to {} with {uses}, but this port {has}", caller_of(connection), service.name);
+    let message = format!(
+        "{} authenticates to {} with {uses}, but this port {has}",
+        caller_of(connection),
+        service.name
+    );
     let finding = match &own.mechanism {
         Used::Set(by) => Finding::at(Code::KL803, by.setting.place(), message)
-            .label("decides the client's mechanism")
+            .label("sets the client's SASL mechanism")
             .related_value(connection.asked, "its address"),
         _ if !trusts_defaults(connection, own) => return None,
         _ => Finding::at(Code::KL803, connection.asked, message)
             .label(format!("no mechanism is set: the default is {uses}")),
     };
-    Some(finding.help(format!("The provider refuses every login. {advice}")))
+    Some(finding.help(format!("Authentication always fails. {advice}")))
 }

@@ -50,7 +50,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             continue;
         }
 
-        let finding = finding.related_value(answer.listener.entry, "the listener that answers");
+        let finding = finding.related_value(answer.listener.entry, "the listener on that port");
         out.push(if own.is_guessed { finding.severity(Severity::Warning) } else { finding });
     }
     out.extend(without_address::check(cx, |connection| wrong_user(cx, connection)));
@@ -100,9 +100,9 @@ fn protocol(
     );
     let label = match own.protocol.setting() {
         Some(setting) if setting.key().ends_with(".insecure") => {
-            "turns TLS off; `insecure_skip_verify` only skips the check of certificates".to_owned()
+            "turns TLS off; `insecure_skip_verify` only skips certificate verification".to_owned()
         }
-        Some(_) => "decides the client's protocol".to_owned(),
+        Some(_) => "sets the client's protocol".to_owned(),
         None => format!("{name} uses {speaks} by default"),
     };
     let finding = at(Code::KL803, connection, &own.protocol, message).label(label).related_if(
@@ -112,14 +112,14 @@ fn protocol(
     let how = connection.call().map_or(String::new(), |call| match &call.file {
         Some(file) => format!(" with security.protocol in {file}"),
         None if !call.properties.is_empty() && !call.is_plain => " with security.protocol".to_owned(),
-        None => format!(" with a file in {}", call.file_option),
+        None => format!(" with a properties file passed to {}", call.file_option),
     });
     let is_in_file =
         own.protocol.setting().is_some_and(|s| s.place().span().file != connection.asked.span().file);
     let switches = switches(cx, connection, is_in_file, &speaks, wanted).unwrap_or_default();
     Some(finding.help(format!(
-        "The broker cannot read the client's requests and closes each connection. Switch the client to \
-         {wanted}{how}{switches}, or connect to a listener that uses {speaks}."
+        "Switch the client to {wanted}{how}{switches}, or connect to a listener that uses {speaks}. The \
+         broker closes every connection that uses the wrong protocol."
     )))
 }
 
@@ -133,7 +133,7 @@ fn switches(
 ) -> Option<String> {
     let client = connection.client?;
     if speaks == "PLAINTEXT" && client.login.iter().any(|s| s.name.as_str().ends_with("Net.SASL.User")) {
-        return Some(" (sarama only logs in if Net.SASL.Enable is true)".to_owned());
+        return Some(" (sarama only authenticates if Net.SASL.Enable is true)".to_owned());
     }
     let program = cx.model.neighbour_of(client.process?)?;
     let link = program.links().find(|link| link.servers.value.span().contains(connection.asked.span()))?;
@@ -174,7 +174,8 @@ fn login(connection: &Connection<'_>, own: &Credentials<'_>, node: &Node, listen
         Misfit::Mechanism(enabled) => {
             let all = join_names(&enabled);
             let message = format!(
-                "{name} logs in with {mechanism}, but the listener {listener} of {broker} only accepts {all}"
+                "{name} authenticates with {mechanism}, but the listener {listener} of {broker} only \
+                 accepts {all}"
             );
             let label = match own.mechanism.setting() {
                 Some(_) => "not enabled on the broker".to_owned(),
@@ -184,16 +185,18 @@ fn login(connection: &Connection<'_>, own: &Credentials<'_>, node: &Node, listen
                 .label(label)
                 .related_value(place, "the enabled mechanisms")
                 .help(format!(
-                    "The broker rejects the login (UnsupportedSaslMechanismException). Switch the client to \
-                     {all}, or add {mechanism} to sasl.enabled.mechanisms."
+                    "Authentication fails (UnsupportedSaslMechanismException). Switch the client to {all}, \
+                     or add {mechanism} to sasl.enabled.mechanisms."
                 ))
         }
         Misfit::User | Misfit::Password => {
             let user = user?;
             let is_unknown = matches!(why, Misfit::User);
             let message = match is_unknown {
-                true => format!("{name} logs in to {broker} as {user}, a user that does not exist there"),
-                false => format!("{name} logs in to {broker} as {user}, but with the wrong password"),
+                true => {
+                    format!("{name} authenticates to {broker} as {user}, but that user does not exist there")
+                }
+                false => format!("{name} authenticates to {broker} as {user}, but with the wrong password"),
             };
             let is_brokers = || node.own_login(listener, mechanism).is_some_and(|own| own.user == user);
             let advice = match (is_unknown, node.has_bitnami_users(listener)) {
@@ -216,7 +219,7 @@ fn login(connection: &Connection<'_>, own: &Credentials<'_>, node: &Node, listen
             at(Code::KL807, connection, &own.user, message)
                 .label("the client's user")
                 .related_value(place, "the users of the listener")
-                .help(format!("The broker rejects the login (SaslAuthenticationException). {advice}"))
+                .help(format!("Authentication fails (SaslAuthenticationException). {advice}"))
         }
     })
 }

@@ -33,11 +33,13 @@ fn refused(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> 
         Difference::Password => &own.user,
         Difference::Mechanism => &own.mechanism,
     };
-    let message = format!("{} logs in as {user}, who is created {fault}", caller_of(connection));
+    let message =
+        format!("{} authenticates as {user}, but that user is created {fault}", caller_of(connection));
     let place = used.setting().map_or(connection.asked, |setting| setting.name.slice());
     let finding = Finding::at(Code::KL807, place, message)
-        .label("the login of the client")
+        .label("the client's credentials")
         .related(command, "creates the user");
-    let help = format!("The broker refuses the login, unless somebody has changed the user since. {advice}");
+    let help =
+        format!("Authentication fails, unless the user has been changed since it was created. {advice}");
     Some(finding.severity(Severity::Warning).help(help).key(connection.key))
 }

@@ -22,7 +22,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
 }
 
-const EFFECT: &str = "From 4.0 on, brokers close the connection when they get requests that old.";
+const EFFECT: &str = "Since Kafka 4.0, brokers close the connection when they receive such old requests.";
 
 fn protocol(neighbour: &Neighbour, protocol: &Protocol) -> Vec<Finding> {
     let mut found = Vec::new();
@@ -43,7 +43,7 @@ fn protocol(neighbour: &Neighbour, protocol: &Protocol) -> Vec<Finding> {
             if is_since(&numbers(version), protocol.lowest) == Some(false) {
                 found.push(
                     finding(neighbour, protocol, version, setting)
-                        .label("Kafka 4 does not answer this version"),
+                        .label("Kafka 4 does not support this version"),
                 );
             }
         }
@@ -62,7 +62,7 @@ fn protocol(neighbour: &Neighbour, protocol: &Protocol) -> Vec<Finding> {
 
 fn finding(neighbour: &Neighbour, protocol: &Protocol, version: &str, at: &Setting) -> Finding {
     let message = format!(
-        "{} speaks the protocol version of Kafka {version}, which brokers from 4.0 on no longer answer",
+        "{} uses the protocol version of Kafka {version}, which brokers no longer support since 4.0",
         neighbour.title()
     );
     Finding::at(Code::KL816, at.place(), message)
@@ -82,7 +82,7 @@ fn old_release(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Finding> {
     let image = cx.model.process(neighbour.process?)?.image.as_ref()?;
     neighbour::of_image(image.as_str())?;
     let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();
-    let message = format!("{} is too old for these brokers, which run Kafka 4", neighbour.title());
+    let message = format!("{} is too old for Kafka 4 brokers", neighbour.title());
     let finding = Finding::at(Code::KL816, image.slice(), message)
         .label("its Kafka client is too old")
         .severity(Severity::Warning)

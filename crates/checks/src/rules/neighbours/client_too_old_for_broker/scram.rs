@@ -19,13 +19,13 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
     let mechanism = own.mechanism.known().filter(|mechanism| mechanism.starts_with("SCRAM-"))?;
     let (name, release, advice) = of_application(connection).or_else(|| of_kcat(cx, connection))?;
     let message = format!(
-        "{} cannot log in to Kafka 4 with {mechanism}, because its {name} is too old",
+        "{} cannot authenticate to Kafka 4 with {mechanism}, because its {name} is too old",
         caller_of(connection)
     );
     let place = own.mechanism.setting().map_or(connection.asked, |setting| setting.place());
     let finding = Finding::at(Code::KL816, release.slice(), message)
         .label("has a librdkafka before 2.6.1")
-        .related_value(place, "logs in with SCRAM")
+        .related_value(place, "authenticates with SCRAM")
         .help(format!("The broker answers `invalid credentials`, even if the password is right. {advice}"));
     Some(finding.severity(Severity::Warning).key(name))
 }

@@ -27,12 +27,15 @@ fn without(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
             && s.key().ends_with(kind)
             && s.value.as_str().split(',').any(|used| used.trim().eq_ignore_ascii_case(component))
     };
-    (is_kafka && neighbour.settings.get(&brokers).is_none() && neighbour.settings.iter().any(uses)).then(|| {
-        let message = format!("{} does not find Kafka without {brokers}", neighbour.title());
-        Finding::at(Code::KL810, setting.name.slice(), message)
+    (is_kafka && neighbour.settings.get(&brokers).is_none() && neighbour.settings.iter().any(uses)).then(
+        || {
+            let message = format!("{} does not find Kafka without {brokers}", neighbour.title());
+            Finding::at(Code::KL810, setting.name.slice(), message)
             .severity(Severity::Warning)
             .label("has no brokers")
-            .help("It then connects to localhost:9092, which is its own container. Add `brokers` with the address of the broker's container.")
+            .help("It then connects to localhost:9092, which points to its own container. Add `brokers` with \
+                 the address of the broker's container.")
             .key(brokers)
-    })
+        },
+    )
 }

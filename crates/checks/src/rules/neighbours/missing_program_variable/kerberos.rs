@@ -35,10 +35,10 @@ fn judge(logstash: &Neighbour, plugin: &Link<'_>) -> Option<Finding> {
         None => (
             protocol.place(),
             "the default mechanism is Kerberos",
-            ", or set sasl_mechanism to log in with a password",
+            ", or set sasl_mechanism to authenticate with a password",
         ),
     };
-    let message = format!("{} logs in with Kerberos, but {NAME} is not set", logstash.title());
+    let message = format!("{} authenticates with Kerberos, but {NAME} is not set", logstash.title());
     let finding = Finding::at(Code::KL810, place, message).label(label).help(format!(
         "The pipeline does not start, even if the JAAS file has a serviceName. Set {NAME}, usually to \
          \"kafka\"{other}."

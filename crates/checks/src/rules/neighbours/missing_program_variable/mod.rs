@@ -69,7 +69,10 @@ fn incomplete_worker(neighbour: &Neighbour) -> Option<Finding> {
     let finding = Finding::new(Code::KL810, neighbour.anchor, message)
         .severity(Severity::Warning)
         .label("the settings of the worker")
-        .help(format!("The worker ends: `Missing required configuration \"{first}\" which has no default value`. Add it."))
+        .help(format!(
+            "The worker exits: `Missing required configuration \"{first}\" which has no default value`. Add \
+             it."
+        ))
         .key(*first);
     Some(finding)
 }
@@ -104,7 +107,7 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
         [Demand { without: Without::Asks(address), .. }] => {
             let host = address::host_of(address);
             let whose = match address::is_loopback(host) || host == "0.0.0.0" {
-                true => "which is its own container".to_owned(),
+                true => "which points to its own container".to_owned(),
                 false => format!("and no container is called {host}"),
             };
             ("does not find Kafka", format!("It then connects to {address}, {whose}."))
@@ -176,7 +179,7 @@ fn missing_option(neighbour: &Neighbour) -> Option<Finding> {
         let message = format!("{} does not start without {option}", neighbour.title());
         let finding = Finding::at(Code::KL810, other.name.slice(), message)
             .label(format!("needs {option}"))
-            .help(format!("Current releases end with the message `{says}`. Add the option to the command."));
+            .help(format!("Current releases exit with the message `{says}`. Add the option to the command."));
         Some(finding.severity(Severity::Warning).key(*option))
     })
 }
@@ -282,7 +285,7 @@ fn without_id(neighbour: &Neighbour) -> Option<Finding> {
             .filter(|name| neighbour.get(&key(name)).is_none())
             .map(|name| neighbour.program.variable(&key(name)))
             .collect();
-        let message = format!("{} needs {} beside the address", neighbour.title(), join_names(&lacking));
+        let message = format!("{} needs {} as well as the address", neighbour.title(), join_names(&lacking));
         (!lacking.is_empty()).then(|| {
             Finding::at(Code::KL810, link.servers.name.slice(), message)
                 .severity(Severity::Warning)
@@ -336,9 +339,7 @@ fn without_number(neighbour: &Neighbour) -> Option<Finding> {
     let finding = Finding::at(Code::KL810, first.name.slice(), message)
         .label(label)
         .severity(Severity::Warning)
-        .help(format!(
-            "The program reads its clusters one after the other, from number 0 on: {example}.{zero}"
-        ))
+        .help(format!("Clusters must be numbered consecutively, starting at 0: {example}.{zero}"))
         .key(first.name.as_str());
     Some(finding)
 }

@@ -32,7 +32,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         out.extend(own.iter().find(|class| lacks(neighbour, class)).map(|class| {
             finding(neighbour, class, "does not start")
                 .severity(Severity::Error)
-                .help(format!("The worker ends: `Class {class} could not be found`. {INSTALL}"))
+                .help(format!("The worker exits: `Class {class} could not be found`. {INSTALL}"))
         }));
         let mut seen: Vec<&str> = own.iter().map(|class| class.as_str()).collect();
         let connectors = cx.model.connectors.iter().filter(|connector| connector.worker == Some(at));
@@ -45,7 +45,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 finding(neighbour, class, "cannot run this connector")
                     .related(neighbour.anchor, "the worker")
                     .help(format!(
-                        "The worker refuses the connector, because it does not find the class. {INSTALL}"
+                        "The worker rejects the connector, because it does not find the class. {INSTALL}"
                     ))
                     .key(key),
             );
@@ -79,7 +79,8 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> 
         && !process.actions().mentions_any(&["curl", "wget", "install"]);
     is_plain.then(|| {
         let help = format!(
-            "The worker ends: `Class {} could not be found`. Use the image confluentinc/cp-kafka-connect, which has it.",
+            "The worker exits: `Class {} could not be found`. Use the image confluentinc/cp-kafka-connect, \
+             which has it.",
             class.value.as_str().trim()
         );
         finding(worker, &class.value, "does not start").severity(Severity::Error).help(help)
@@ -105,7 +106,7 @@ fn no_converter(class: &Text) -> Option<Finding> {
         .label("unknown class");
     Some(
         finding
-            .help(format!("Kafka Connect refuses a class that it cannot find. Write {right}."))
+            .help(format!("Kafka Connect rejects a class that it cannot find. Write {right}."))
             .replacing(class.slice().trim(), right),
     )
 }
@@ -118,12 +119,11 @@ fn serializer(class: &Text, format: &str) -> Finding {
         .map_or_else(|| "Name a converter for this format.".to_owned(), |right| format!("Write {right}."));
     Finding::at(Code::KL826, class.slice(), format!("{} is not a converter", class.as_str().trim()))
         .label("for producers and consumers")
-        .help(format!("Kafka Connect refuses it. {advice}"))
+        .help(format!("Kafka Connect rejects it. {advice}"))
         .fix_if(right.and_then(|right| Fix::replace(class.slice().trim(), right)))
 }
 
-const INSTALL: &str =
-    "Build an image in which it is installed, or mount the folder with it below plugin.path.";
+const INSTALL: &str = "Build an image in which it is installed, or mount its folder under plugin.path.";
 
 fn finding(neighbour: &Neighbour, class: &Text, effect: &str) -> Finding {
     let name = class.as_str();

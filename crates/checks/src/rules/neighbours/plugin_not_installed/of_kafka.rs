@@ -114,12 +114,13 @@ fn standalone(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
 }
 
 fn not_found(worker: &Neighbour, class: &Text, advice: &str) -> Finding {
-    let message = format!("{} does not find the connectors for files", worker.title());
+    let message = format!("{} does not find the FileStream connectors", worker.title());
     Finding::at(Code::KL826, class.slice(), message)
         .label("not on the class path since Kafka 3.2")
         .related(worker.anchor, "the worker")
         .help(format!(
-            "The worker refuses the connector: `Failed to find any class that implements Connector`. {advice}"
+            "The worker rejects the connector: `Failed to find any class that implements Connector`. \
+             {advice}"
         ))
         .key("connector.class")
 }

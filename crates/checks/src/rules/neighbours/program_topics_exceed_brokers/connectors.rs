@@ -33,7 +33,7 @@ const TOPICS: [Topics; 4] = [
         created_by: |connector| if connector.is_sink() { None } else { Some(&connector.class) },
     },
     Topics {
-        what: "the copies of topics",
+        what: "the mirrored topics",
         factor: ("replication.factor", Some(2)),
         created_by: |connector| {
             Some(&connector.class).filter(|class| class.as_str().ends_with(".MirrorSourceConnector"))

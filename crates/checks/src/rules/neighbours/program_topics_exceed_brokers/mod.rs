@@ -69,7 +69,8 @@ fn finding(
     Some(
         finding
             .help(format!(
-                "Kafka does not create them, and the program stops. Set {} to {brokers}, or start more brokers.",
+                "Kafka cannot create these topics, so the service stops. Set {} to {brokers}, or start more \
+                 brokers.",
                 join_all(&names)
             ))
             .key(names.first().map_or(first.key, String::as_str)),

@@ -35,13 +35,14 @@ fn shared((a, first): &(&Neighbour, Reader), (b, second): &(&Neighbour, Reader))
     let (key, default) = (first.key, first.default);
     let message = format!("{a} and {b} read the same topics in one group, {default}");
     let finding = Finding::at(Code::KL813, theirs.name.slice(), message)
-            .severity(Severity::Warning)
-            .label(format!("no {key}: the default is {default}"))
-            .related_value(ours.name.slice(), "the same default here")
-            .help(format!(
-                "Kafka gives each message to one member of a group, so each program gets only a part. Give one of them a {key} of its own."
-            ))
-            .key(key);
+        .severity(Severity::Warning)
+        .label(format!("no {key}: the default is {default}"))
+        .related_value(ours.name.slice(), "the same default here")
+        .help(format!(
+            "Kafka gives each message to one member of a group, so each client only gets some of the \
+                 messages. Give one of them a {key} of its own."
+        ))
+        .key(key);
     Some(finding)
 }
 

@@ -29,7 +29,8 @@ fn consumer_among_workers(cx: &OneCluster<'_>) -> Option<Finding> {
         .filter(|(_, group)| group.what == knowledge::neighbour::connect::CLUSTER)
         .collect();
     cx.clients().find_map(|client| {
-        let mut groups = client.settings_as(ClientKind::Consumer).filter_map(|settings| settings.get("group.id"));
+        let mut groups =
+            client.settings_as(ClientKind::Consumer).filter_map(|settings| settings.get("group.id"));
         groups.find_map(|setting| {
             let id = setting.value.known()?.trim();
             let (worker, group) = workers.iter().find(|(n, group)| value(n, group.id) == Some(id))?;
@@ -37,8 +38,9 @@ fn consumer_among_workers(cx: &OneCluster<'_>) -> Option<Finding> {
             let finding = Finding::at(Code::KL813, setting.place(), message)
                 .label("the group of the Connect workers")
                 .help(
-                    "Kafka does not let consumers and Connect workers into one group: whoever comes second fails \
-                     (InconsistentGroupProtocolException). Give the consumer its own group.id.",
+                    "Kafka does not let consumers and Connect workers into one group: whichever joins \
+                     second fails (InconsistentGroupProtocolException). Give the consumer its own \
+                     group.id.",
                 )
                 .key(setting.key());
             Some(match worker.get(group.id.0) {
@@ -125,7 +127,7 @@ fn keys((neighbour, group): Member<'_>) -> String {
 /// A sign that two members do different things; replicas of one service have none.
 fn difference(cx: &Context<'_>, (a, group): Member<'_>, (b, other): Member<'_>) -> Option<&'static str> {
     if a.program.name != b.program.name {
-        return Some("they are different programs");
+        return Some("they are different applications");
     }
     let differs = |key: &str| {
         let (x, y) = (a.get(key), b.get(key));

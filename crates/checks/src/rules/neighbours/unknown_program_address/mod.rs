@@ -48,7 +48,7 @@ fn replicated(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Finding> {
     let host = setting.value.known().filter(|host| !host.contains(['{', '$']))?;
     let name = setting.name.as_str();
     let all = if count == 2 { "both".to_owned() } else { format!("all {count}") };
-    let message = format!("{all} replicas of {} tell the others to reach them at {host}", neighbour.title());
+    let message = format!("{all} replicas of {} advertise the same address, {host}", neighbour.title());
     let help = format!(
         "{} Give each its own address in {name}: {}.",
         group.unreachable,
@@ -77,7 +77,7 @@ fn same_address(a: &Neighbour, b: &Neighbour, group: &Group) -> Option<Finding> 
         return None;
     }
     let (first, second) = (a.get(group.host)?, b.get(group.host)?);
-    let message = format!("{a} and {b} both tell the others in their group to reach them at {shared}");
+    let message = format!("{a} and {b} both advertise {shared} to their group");
     let finding = Finding::at(Code::KL814, second.place(), message)
         .label("also the address of another member")
         .related_value(first.place(), format!("the address of {a}"))
@@ -103,7 +103,7 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group
     let label = match cx.model.resolve_from(Some(other), host) {
         // Seen with `RestServer.advertisedUrl` of 4.3.1.
         _ if host.contains('_') && group.what == connect::CLUSTER => {
-            "Java finds no host in a URL with an underscore"
+            "Java rejects an underscore in the host of a URL"
         }
         Resolved::Own if is_loopback(host) => "this is each container itself",
         Resolved::Outside(name)
@@ -131,7 +131,7 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group
     let fix = if name.contains('_') { None } else { Fix::replace(setting.place(), right) };
 
     let message = format!(
-        "{} tells the others in its group to reach it at {host}, but they cannot reach it there",
+        "{} advertises {host} to its group, but the other members cannot reach it there",
         from.title()
     );
     let finding = Finding::at(Code::KL814, setting.place(), message)

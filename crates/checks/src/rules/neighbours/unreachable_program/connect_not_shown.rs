@@ -28,7 +28,7 @@ fn without_url(cx: &WholeRun<'_>, server: &Neighbour) -> Option<Finding> {
     let name = cx.model.process(worker.process?)?.name.as_str();
     let variable = server.program.variable("ksql.connect.url");
     let message =
-        format!("{} looks for Connect at localhost:8083, which is its own container", server.title());
+        format!("{} looks for Connect at localhost:8083, which points to its own container", server.title());
     let finding = Finding::new(Code::KL820, server.anchor, message)
         .label(format!("{variable} is not set"))
         .related(worker.anchor, "the worker")
@@ -45,10 +45,17 @@ fn without_list(akhq: &Neighbour) -> Option<Finding> {
 
     let url = akhq.all("akhq.connections.*.connect.url").next()?;
     Some(
-        Finding::at(Code::KL820, url.name.slice(), format!("{} needs a list under connect", akhq.title()))
-            .label("not in a list")
-            .help("It does not show this Connect cluster. Write `- name: connect` above this line, and line up `url` with `name`.")
-            .key(url.name.as_str()),
+        Finding::at(
+            Code::KL820,
+            url.name.slice(),
+            format!("{} expects a list under `connect`", akhq.title()),
+        )
+        .label("not in a list")
+        .help(
+            "AKHQ does not show this Connect cluster. Add `- name: connect` above this line, and align \
+                 `url` with `name`.",
+        )
+        .key(url.name.as_str()),
     )
 }
 
@@ -78,7 +85,7 @@ fn without_page(cx: &WholeRun<'_>, center: &Neighbour, worker: &Neighbour) -> Op
     let name = &process.name;
     let message = format!("{} will not show the Kafka Connect worker `{name}`", center.title());
     let finding = Finding::at(Code::KL820, asks.place(), message)
-        .label("it calls /v1/metadata/id here")
+        .label("Control Center requests /v1/metadata/id here")
         .related(worker.anchor, "only the image cp-server-connect has that endpoint")
         .help(format!(
             "Connect answers `404 Not Found`, and Control Center finds no Connect cluster. Set {ENDPOINT} to \

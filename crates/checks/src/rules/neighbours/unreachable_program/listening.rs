@@ -30,15 +30,17 @@ pub(super) fn published_elsewhere(web: &Web<'_>) -> Option<Finding> {
         format!("{} listens on port {own}, but publishes container port {target}", web.neighbour.title());
     let setting = port_setting(web.neighbour);
     let mut finding = Finding::at(Code::KL820, port.text.slice(), message)
-        .label(format!("nothing listens at port {target} of the container"))
-        .help(format!("Programs on the host get no answer. Write {own} after the colon."))
+        .label(format!("nothing listens on container port {target}"))
+        .help(format!(
+            "Connections from the host fail. Change the container port (after the last colon) to {own}."
+        ))
         .key("ports");
     if let Some(old) = old {
-        finding = finding.related_text(&old.name, "has no effect from release 7.0 on").help(format!(
-            "Programs on the host get no answer. Set CONNECT_LISTENERS to http://0.0.0.0:{target}."
+        finding = finding.related_text(&old.name, "ignored since release 7.0").help(format!(
+            "Connections from the host fail. Set CONNECT_LISTENERS to http://0.0.0.0:{target}."
         ));
     }
-    finding = finding.related_if(setting, "the port of the program");
+    finding = finding.related_if(setting, "the port that it listens on");
     Some(finding)
 }
 
@@ -64,9 +66,13 @@ pub(super) fn deaf(web: &Web<'_>) -> Option<Finding> {
     let port = web.ports.first()?;
     let right = if setting.key() == "host" { "0.0.0.0".to_owned() } else { format!("http://0.0.0.0:{port}") };
     let finding = Finding::at(Code::KL820, setting.place(), message)
-            .label("its own container only")
-            .help(format!("Other containers get `Connection refused`, and a published port leads nowhere. Set {} to {right}.", setting.name))
-            .key(setting.name.as_str());
+        .label("only reachable from its own container")
+        .help(format!(
+            "Other containers get `Connection refused`, and published ports do not work. Set {} to \
+                 {right}.",
+            setting.name
+        ))
+        .key(setting.name.as_str());
     Some(finding)
 }
 
@@ -75,10 +81,14 @@ fn by_default(web: &Web<'_>) -> Option<Finding> {
     let (variable, host) = web.neighbour.program.own_host?;
     let may_be_set = web.process.environment.iter().any(|v| v.name.as_str().ends_with("_HOST"));
     (web.neighbour.is_complete && !may_be_set).then(|| {
-        let message = format!("{} listens on {host} only, because {variable} is not set", web.neighbour.title());
+        let message =
+            format!("{} listens on {host} only, because {variable} is not set", web.neighbour.title());
         Finding::new(Code::KL820, web.neighbour.anchor, message)
-            .label("its own container only")
-            .help(format!("Other containers get `Connection refused`, and a published port leads nowhere. Set {variable} to 0.0.0.0."))
+            .label("only reachable from its own container")
+            .help(format!(
+                "Other containers get `Connection refused`, and published ports do not work. Set {variable} \
+                 to 0.0.0.0."
+            ))
             .key(variable)
     })
 }
@@ -99,13 +109,19 @@ pub(super) fn never_healthy(web: &Web<'_>) -> Option<Finding> {
 
     let own = web.ports.first()?;
     let message = format!(
-        "the health check of {} connects to port {port}, but it listens at {own}",
+        "the health check of {} connects to port {port}, but the container listens on port {own}",
         web.neighbour.title()
     );
     let help = format!(
-        "The container never becomes healthy. The check runs inside of it, so connect to {host}:{own}."
+        "The container never becomes healthy. The check runs inside the container, so connect to \
+         {host}:{own}."
     );
-    Some(Finding::at(Code::KL609, url, message).label("nothing listens there").help(help).key("healthcheck"))
+    Some(
+        Finding::at(Code::KL609, url, message)
+            .label("nothing listens on this port")
+            .help(help)
+            .key("healthcheck"),
+    )
 }
 
 /// KL609: it listens on the address of its container alone, but its health check asks `localhost`.
@@ -147,12 +163,13 @@ pub(super) fn never_ready(model: &Model, web: &Web<'_>) -> Option<Finding> {
     })?;
 
     let own = web.ports.first()?;
-    let message =
-        format!("a probe of {} connects to port {port}, but it listens at {own}", web.neighbour.title());
-    let help =
-        format!("The pod never becomes ready, or is restarted again and again. Connect to port {own}.");
+    let message = format!(
+        "a probe of {} connects to port {port}, but the container listens on port {own}",
+        web.neighbour.title()
+    );
+    let help = format!("The pod never becomes ready, or keeps restarting. Connect to port {own}.");
     let finding = Finding::at(Code::KL609, port.slice(), message)
-        .label("nothing listens there")
+        .label("nothing listens on this port")
         .help(help)
         .key("healthcheck");
     Some(finding)
@@ -173,7 +190,7 @@ pub(super) fn only_https(registry: &Neighbour) -> Option<Finding> {
     let message =
         format!("{} only listens with https, but expects other instances to use http", registry.title());
     let help =
-        format!("It stops with \"No listener configured with requested scheme\". Set {name} to https.");
+        format!("It fails with \"No listener configured with requested scheme\". Set {name} to https.");
     let finding = Finding::at(Code::KL820, listeners.place(), message)
         .label(format!("{name} is not set"))
         .help(help)

@@ -220,7 +220,7 @@ fn of_tool(cx: &WholeRun<'_>, here: &[&Web<'_>], at: ProcessRef, call: &Call) ->
     let scheme = registry.scheme();
     let help =
         format!("The tool gets `Connection refused`. Add --property {REGISTRY_URL}={scheme}://{name}:{port}");
-    Some(finding.label(format!("has no {REGISTRY_URL}")).help(help))
+    Some(finding.label(format!("{REGISTRY_URL} is not set")).help(help))
 }
 
 fn web<'m>(cx: &WholeRun<'m>, neighbour: &'m Neighbour) -> Option<Web<'m>> {

@@ -56,11 +56,13 @@ impl Request<'_> {
         }
 
         let (caller, listens) = (self.caller.name.as_str(), *own.ports.first()?);
-        let message =
-            format!("a command in {caller} connects to its port {port}, but it listens at {listens}");
+        let message = format!(
+            "a command in {caller} connects to its port {port}, but the container listens on port \
+                 {listens}"
+        );
         Some(
-            self.finding(own, message, "It gets `Connection refused`.", listens)
-                .label("nothing listens there"),
+            self.finding(own, message, "The connection is refused.", listens)
+                .label("nothing listens on this port"),
         )
     }
 
@@ -71,13 +73,13 @@ impl Request<'_> {
             .or(Some(self.port).filter(|port| web.ports.contains(port)))
             .or(web.ports.first().copied())?;
         let message = format!(
-            "{} looks for {} at `{}`, which is its own container",
+            "{} looks for {} at `{}`, which points to its own container",
             self.caller.name,
             web.neighbour.title(),
             self.url
         );
-        let help = "It gets `Connection refused`: `localhost` is right only for programs on the host, outside of containers.";
-        Some(self.finding(web, message, help, right).label("in a container, this is the container itself"))
+        let help = "The connection is refused, because `localhost` only works for clients on the host.";
+        Some(self.finding(web, message, help, right).label("points to the container itself"))
     }
 
     /// The other program that has this port, in its container or on the host.
@@ -127,11 +129,11 @@ impl Request<'_> {
 
         let right = *web.ports.first()?;
         let message = format!(
-            "{} connects to `{}`, but {} is called {}",
+            "{} connects to `{}`, but the host name of {} is {}",
             self.caller.name, self.url, web.neighbour.program.name, web.process.name
         );
         Some(
-            self.finding(web, message, "It cannot resolve the name.", right)
+            self.finding(web, message, "The host name does not resolve.", right)
                 .label("no container has this name"),
         )
     }
@@ -144,18 +146,20 @@ impl Request<'_> {
         let (title, listens) = (web.neighbour.title(), *web.ports.first()?);
         Some(match self.published(web) {
             Some(right) => {
-                let message = format!(
-                    "{caller} connects to {title} at port {port}, which is its port on the host only"
+                let message =
+                    format!("{caller} connects to {title} on port {port}, which is only its host port");
+                let help = format!(
+                    "Published ports do not apply between containers, and the container port is {right}."
                 );
-                let help =
-                    format!("Between containers, published ports do not count: it listens at {right}.");
-                self.finding(web, message, &help, right).label("nothing listens there in the container")
+                self.finding(web, message, &help, right).label("the container does not listen on this port")
             }
             None => {
-                let message =
-                    format!("{caller} connects to {title} at port {port}, but it listens at {listens}");
-                self.finding(web, message, "It gets `Connection refused`.", listens)
-                    .label("nothing listens there")
+                let message = format!(
+                    "{caller} connects to {title} on port {port}, but that service listens on port \
+                         {listens}"
+                );
+                self.finding(web, message, "The connection is refused.", listens)
+                    .label("nothing listens on this port")
             }
         })
     }
@@ -170,7 +174,7 @@ impl Request<'_> {
     fn finding(&self, web: &Web<'_>, message: String, help: &str, right: u16) -> Finding {
         let (to, right) = services::address(self.cx, web).unwrap_or((web.process.name.as_str(), right));
         Finding::at(Code::KL820, self.url, message)
-            .related(web.neighbour.anchor, "it runs here")
+            .related(web.neighbour.anchor, "the service that it should reach")
             .help(format!("{help} Use {}://{to}:{right}.", web.scheme()))
             .replacing(self.url, format!("{to}:{right}"))
     }
@@ -200,13 +204,13 @@ pub(super) fn other_scheme(
             .then_some("http://")?,
     };
     let message = format!(
-        "{} connects to {} with {scheme}, but it listens with {right}",
+        "{} connects to {} with {scheme}, but that service expects {right}",
         caller.name,
         neighbour.title()
     );
     let finding = Finding::at(Code::KL820, url, message)
         .label("only one of the two uses TLS")
-        .related(setting.map_or(neighbour.anchor, |s| s.value.span()), "it runs here");
+        .related(setting.map_or(neighbour.anchor, |s| s.value.span()), "the service that it should reach");
     (scheme != right).then(|| finding.help(format!("Every request fails. Use {right}{host}:{port}.")))
 }
 
@@ -227,14 +231,14 @@ pub(super) fn without_port(
 
     let right = web.ports.first()?;
     let message = format!(
-        "{} connects to {} at port {port}, but it listens at {right}",
+        "{} connects to {} on port {port}, but that service listens on port {right}",
         caller.name,
         web.neighbour.title()
     );
-    let finding = Finding::at(Code::KL820, host, message).label(format!("without a port, this means {port}"));
+    let finding = Finding::at(Code::KL820, host, message).label(format!("no port, so the default is {port}"));
     Some(
         finding
-            .help(format!("It gets `Connection refused`. Write {host}:{right}."))
+            .help(format!("The connection is refused. Use {host}:{right}."))
             .replacing(host, format!("{host}:{right}")),
     )
 }

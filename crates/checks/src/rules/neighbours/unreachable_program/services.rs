@@ -34,14 +34,14 @@ pub(super) fn leads_elsewhere(cx: &Context<'_>, web: &Web<'_>) -> Option<Finding
     let [port] = service.ports.as_slice() else { return None };
     let (target, own) = (port.number().filter(|target| web.lacks(*target))?, web.ports.first()?);
     let (name, title) = (service.name.as_str(), web.neighbour.title());
-    let message =
-        format!("the Service {name} sends port {} to {target}, but {title} listens at {own}", port.port);
+    let message = format!(
+        "the Service {name} forwards port {} to port {target}, but {title} listens on port {own}",
+        port.port
+    );
     let finding = Finding::at(Code::KL820, port.target.slice(), message)
-        .label("nothing listens there")
-        .related(web.neighbour.anchor, "it runs here")
-        .help(format!(
-            "Whoever connects to this Service gets `Connection refused`. Set targetPort to {own}."
-        ));
+        .label("nothing listens on this port")
+        .related(web.neighbour.anchor, "the service that it should reach")
+        .help(format!("Connections to this Service are refused. Set targetPort to {own}."));
     (!service.is_headless && !cx.model.is_joined(web.at)).then(|| finding.key("targetPort"))
 }
 
@@ -74,7 +74,7 @@ pub(super) fn astray(
     let (message, label) = match called {
         Some(_) if is_open => return None,
         Some(_) => (
-            format!("{caller} connects to {title} at port {port}, but under this name it answers at {right}"),
+            format!("{caller} connects to {title} on port {port}, but that Service uses port {right}"),
             "nothing answers there",
         ),
         None => (

@@ -60,10 +60,13 @@ fn journal(neighbour: &Neighbour, topic: &Topic) -> Option<Finding> {
     let (key, value) = topic.configs.iter().find(is_wrong)?;
     let message = format!("{} does not start with {key}={value} of its topic {name}", neighbour.title());
     let finding = Finding::at(Code::KL822, value.slice(), message)
-            .severity(Severity::Error)
-            .label("loses parts of the journal")
-            .related(neighbour.anchor, "the program")
-            .help("The journal must keep all messages. Create it with --config cleanup.policy=delete --config retention.ms=-1, or let the program create it.");
+        .severity(Severity::Error)
+        .label("loses parts of the journal")
+        .related(neighbour.anchor, "the service")
+        .help(
+            "The journal must keep all messages. Create it with --config cleanup.policy=delete --config \
+                 retention.ms=-1, or let the service create it.",
+        );
     Some(finding)
 }
 
@@ -81,8 +84,8 @@ fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Findi
         let finding =
             Finding::at(Code::KL822, place, message).severity(Severity::Error).label(label).help(help);
         Some(match neighbour.get(key) {
-            Some(setting) => finding.related_value(setting.place(), "the program's topic"),
-            None => finding.related(neighbour.anchor, "the program"),
+            Some(setting) => finding.related_value(setting.place(), "the service's topic"),
+            None => finding.related(neighbour.anchor, "the service"),
         })
     };
     let has_one = matches!(*key, "config.storage.topic" | "kafkastore.topic" | "topic.name");
@@ -90,7 +93,8 @@ fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Findi
         topic.partitions.as_ref().filter(|p| has_one && p.known().is_some_and(|p| p.trim() != "1"))
     {
         let message = format!("{title} needs one partition in the topic {name}, not {partitions}");
-        let help = "The program ends when it finds more, because their order matters. Create the topic with --partitions 1, or let the program create it.";
+        let help = "The service exits if the topic has more partitions, because the order of its records matters. \
+             Create the topic with --partitions 1, or let the service create it.";
         return finding(partitions.slice(), message, "must be 1", help.to_owned());
     }
     let policy = policy(topic);
@@ -99,8 +103,8 @@ fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Findi
     }
     let place = policy.map_or(topic.name.slice(), Text::slice);
     let message = format!("{title} needs cleanup.policy=compact for the topic {name}");
-    let help = "Otherwise Kafka deletes what the program stored after some days, so the program ends when it sees that. Create the topic with \
-                --config cleanup.policy=compact, or let the program create it.";
+    let help = "Otherwise Kafka eventually deletes the stored data, so the service exits when it finds another \
+         policy. Create the topic with --config cleanup.policy=compact, or let the service create it.";
     finding(place, message, "without compaction", help.to_owned())
 }
 

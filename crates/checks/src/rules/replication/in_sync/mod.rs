@@ -28,7 +28,7 @@ const PAIRS: [Pair; 3] = [
     Pair {
         factor: "offsets.topic.replication.factor",
         in_sync: "min.insync.replicas",
-        stops: "consumer groups stop working, because the topic __consumer_offsets follows min.insync.replicas",
+        stops: "consumer groups stop working, because min.insync.replicas also applies to __consumer_offsets",
     },
     Pair {
         factor: "transaction.state.log.replication.factor",
@@ -38,7 +38,7 @@ const PAIRS: [Pair; 3] = [
     Pair {
         factor: "default.replication.factor",
         in_sync: "min.insync.replicas",
-        stops: "topics with the default factor reject writes with acks=all",
+        stops: "topics with the default replication factor reject writes with acks=all",
     },
 ];
 
@@ -79,10 +79,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             }
             let why = match (relation, pair.factor) {
                 (Relation::Fails, "offsets.topic.replication.factor") => {
-                    Some("consumer groups never have enough replicas in sync")
+                    Some("consumer groups never have enough in-sync replicas")
                 }
                 (Relation::Fails, "default.replication.factor") => {
-                    Some("new topics never have enough replicas in sync")
+                    Some("new topics never have enough in-sync replicas")
                 }
                 _ => None,
             };
@@ -180,7 +180,7 @@ fn finding(
             if is_default_factor { Severity::Warning } else { Severity::Error },
             sizes,
             format!(
-                "There are never enough replicas in sync (NotEnoughReplicasException), so {}.",
+                "There can never be enough in-sync replicas (NotEnoughReplicasException), so {}.",
                 pair.stops
             ),
         ),
@@ -188,7 +188,10 @@ fn finding(
             Code::KL311,
             Severity::Info,
             sizes,
-            format!("Up to Kafka 3.6, there are never enough replicas in sync, so {}.", pair.stops),
+            format!(
+                "In Kafka 3.6 and earlier, there can never be enough in-sync replicas, so {}.",
+                pair.stops
+            ),
         ),
         // The offsets topic only follows the number that is meant for other topics.
         Relation::Pointless if pair.in_sync == "min.insync.replicas" && !is_default_factor => return None,
@@ -202,8 +205,8 @@ fn finding(
                 Code::KL311,
                 Severity::Warning,
                 sizes,
-                "New topics get a single copy unless they name their own factor, so they lose messages with \
-                 one broker."
+                "New topics get one replica unless they set their own replication factor, so losing one \
+                 broker can lose messages."
                     .to_owned(),
             )
         }
@@ -211,7 +214,8 @@ fn finding(
             Code::KL311,
             Severity::Info,
             sizes,
-            "With a single replica, this has no effect: acknowledged messages are on one broker only."
+            "With a single replica, this minimum has no effect: acknowledged messages are stored on only \
+             one broker."
                 .to_owned(),
         ),
         Relation::All => (
@@ -232,11 +236,12 @@ fn finding(
 
     let (label, advice) = match (relation, severity) {
         (Relation::Pointless, Severity::Warning) => {
-            ("more than a new topic has", set(pair.factor, wanted + 1))
+            ("more replicas than a new topic has", set(pair.factor, wanted + 1))
         }
         // There are enough brokers to keep what a write is worth.
         (Relation::Fails, _) if is_default_factor && wanted < all => {
-            let for_old = "Existing topics keep their replicas until you reassign them.";
+            let for_old =
+                "Existing topics keep their replication factor until you reassign their partitions.";
             (label(relation), set(pair.factor, wanted + 1).then(for_old))
         }
         (Relation::One, _) => {
@@ -261,7 +266,7 @@ fn finding(
         finding = finding.node(broker.node);
         let on_node = if brokers.len() > 1 { format!(" on {}", broker.node) } else { String::new() };
         for (other, what) in
-            [(broker.in_sync.setting, "the minimum"), (broker.factor.setting, "the number of replicas")]
+            [(broker.in_sync.setting, "the minimum"), (broker.factor.setting, "the replication factor")]
         {
             finding = finding.related_if(other, format!("{what}{on_node}"));
         }
@@ -273,7 +278,7 @@ fn label(relation: Relation) -> &'static str {
     match relation {
         Relation::Fails | Relation::MayFail => "the minimum is above the replication factor",
         Relation::Pointless => "has no effect",
-        Relation::All => "no replica may be missing",
+        Relation::All => "every replica must be up",
         Relation::One => "one replica is enough",
     }
 }
@@ -302,9 +307,11 @@ fn of_topic(topic: &Topic, brokers: &[&Node]) -> Option<Finding> {
         Relation::Fails => (
             Code::KL311,
             Severity::Error,
-            format!("topic {name} has {factor} replicas, but {in_sync} must be in sync"),
-            "It rejects every write with acks=all (NotEnoughReplicasException). Give the topic more replicas, or lower its \
-             min.insync.replicas.",
+            format!(
+                "topic {name} has a replication factor of {factor}, but {in_sync} replicas must be in sync"
+            ),
+            "The topic rejects every write with acks=all (NotEnoughReplicasException). Give the topic more \
+             replicas, or lower its min.insync.replicas.",
         ),
         Relation::All => (
             Code::KL312,
@@ -329,7 +336,7 @@ fn of_topic(topic: &Topic, brokers: &[&Node]) -> Option<Finding> {
         let finding = inherited(finding, relation, in_sync, brokers);
         return Some(finding.related_value(setting.place(), format!("{KEY} of {nodes}")));
     }
-    Some(finding.related_value(replicas.slice().trim(), "the number of replicas"))
+    Some(finding.related_value(replicas.slice().trim(), "the replication factor"))
 }
 
 /// What people read if several topics get a minimum from the brokers that is too high for them.
@@ -341,7 +348,7 @@ fn inherited(finding: Finding, relation: Relation, in_sync: i64, brokers: &[&Nod
 
     let (fault, why) = match relation {
         Relation::Fails => (
-            "which is more than the number of replicas of",
+            "which exceeds the replication factor of",
             "These topics reject every write with acks=all (NotEnoughReplicasException).",
         ),
         _ => (
@@ -351,9 +358,10 @@ fn inherited(finding: Finding, relation: Relation, in_sync: i64, brokers: &[&Nod
     };
     let or_lower = match in_sync {
         ..=2 => {
-            "Or set min.insync.replicas to 1, if you can afford to lose acknowledged messages with one broker."
+            "Or set min.insync.replicas to 1, if you accept that losing one broker can lose acknowledged \
+             messages."
         }
-        _ => "Or set min.insync.replicas below their number of replicas.",
+        _ => "Or set min.insync.replicas below their replication factor.",
     };
     let has_brokers = usize::try_from(in_sync).is_ok_and(|minimum| minimum < brokers.len());
     let on_brokers = if has_brokers { "" } else { " on as many brokers" };
@@ -370,7 +378,8 @@ fn raise_stored_value(cx: &OneCluster<'_>, node: &Node) -> Advice {
         return Advice::All(Vec::new());
     }
 
-    let lead = "A running cluster that was created with Kafka 4.1 or later keeps its first value: there,";
+    let lead = "A running cluster that was created with Kafka 4.1 or later keeps the value that it was created \
+         with. To change it,";
     let alter = "--alter --entity-type brokers --entity-default --add-config min.insync.replicas=2";
     Tools::of_cluster(cx, node).run_after(lead, Task::command("configs", alter))
 }

@@ -25,7 +25,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     let (severity, topics) = match brokers.iter().all(|node| node.versions.within(strict)) {
         true => (Severity::Error, "The topics"),
-        false => (Severity::Info, "Up to Kafka 3.6, the topics"),
+        false => (Severity::Info, "In Kafka 3.6 and earlier, these topics"),
     };
     for neighbour in beside(cx).filter(|n| !may_have_own_minimum(cx, n) && !has_topics_already(cx, n)) {
         let found = neighbour.program.topics.iter().find_map(|topic| {
@@ -41,10 +41,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         );
         let finding = Finding::at(Code::KL311, setting.place(), message)
             .severity(severity)
-            .label("too few")
+            .label("too few replicas")
             .help(format!(
-                "{topics} reject every write (NotEnoughReplicasException), and the program hangs at its start. Set all of its replication \
-                 factors to at least {}.",
+                "{topics} reject every write (NotEnoughReplicasException), and the service hangs at \
+                 startup. Set all of its replication factors to at least {}.",
                 least.value
             ))
             .key(setting.name.as_str());

@@ -35,7 +35,8 @@ fn too_high(brokers: &Brokers<'_>, node: &Node, setting: &Setting) -> Option<Fin
         .label(format!("needs {value} brokers"))
         .severity(Severity::Warning)
         .help(format!(
-            "Confluent Server cannot create this topic, and logs INVALID_REPLICATION_FACTOR again and again. Set {} to {}.",
+            "Confluent Server cannot create this topic, and keeps logging INVALID_REPLICATION_FACTOR. Set \
+             {} to {}.",
             spelled(node, key),
             brokers.count
         ));
@@ -58,10 +59,13 @@ fn not_set(brokers: &Brokers<'_>, node: &Node) -> Option<Finding> {
     let message = super::message_for_defaults(&keys, brokers);
     // Without its license topic, the broker stops after ten minutes (`confluent.license.topic.create.timeout.ms`).
     let stops = keys.first()? == &LICENSE;
-    let effect =
-        if stops { ". It starts, but stops ten minutes later if it cannot store its license" } else { "" };
+    let effect = if stops {
+        ". It starts, but shuts down after ten minutes if it cannot store its license"
+    } else {
+        ""
+    };
     let mut finding = Finding::new(Code::KL310, node.anchor, message)
-        .label(format!("the node {node} uses the default"))
+        .label(format!("{node} uses the default"))
         .severity(if stops { Severity::Warning } else { Severity::Info })
         .help(format!(
             "Confluent Server cannot create {} (INVALID_REPLICATION_FACTOR){effect}. Set {} to {}.",

@@ -19,14 +19,15 @@ const SHARE: &str = "share.coordinator.state.topic.replication.factor";
 const DEFAULT: &str = "default.replication.factor";
 const TIERED: &str = "rlmm.config.remote.log.metadata.topic.replication.factor";
 
-const ON_SOME: &str = "A broker with the default cannot create the topic, so clients hang until a request reaches another broker.";
+const ON_SOME: &str = "A broker that uses the default cannot create the internal topic, so clients hang until a request \
+     reaches another broker.";
 
 /// What fails if a factor is too high, and how sure it is that somebody needs it.
 const FACTORS: [(&str, Severity, &str); 5] = [
     (
         OFFSETS,
         Severity::Error,
-        "Kafka cannot create the topic __consumer_offsets, so consumer groups wait forever without an error.",
+        "Kafka cannot create the topic __consumer_offsets, so consumer groups hang without an error.",
     ),
     (DEFAULT, Severity::Error, "Kafka cannot create topics that use the default replication factor."),
     (
@@ -208,7 +209,7 @@ fn not_set(
     let message = message_for_defaults(&keys, brokers);
     let (advice, fix) = advice(cx, brokers, brokers.nodes.iter().copied(), &keys);
     let mut finding = Finding::new(Code::KL310, first.anchor, message)
-        .label(format!("the node {first} uses the default"))
+        .label(format!("{first} uses the default"))
         .severity(*severity)
         .help(effect.to_string())
         .advise(advice)
@@ -252,13 +253,13 @@ fn of_topic(brokers: &Brokers<'_>, topic: &Topic, replicas: &Text) -> Finding {
     Finding::at(Code::KL310, replicas.slice().trim(), message)
         .label(format!("needs {value} brokers"))
         .help(format!(
-            "Kafka does not create the topic (InvalidReplicationFactorException). {set} {}.",
+            "Kafka cannot create the topic (InvalidReplicationFactorException). {set} {}.",
             brokers.count
         ))
         .replacing(replicas.slice().trim(), brokers.count)
         .topic(name)
         .shared_cause(
-            format!("the cluster has {}, which is not enough for the replicas of", brokers.describe()),
+            format!("the cluster has {}, which is too few for the replication factor of", brokers.describe()),
             None,
         )
 }
@@ -266,16 +267,22 @@ fn of_topic(brokers: &Brokers<'_>, topic: &Topic, replicas: &Text) -> Finding {
 /// A cluster counts as usable without transactions or share groups. The broker that a client asks creates the topic.
 fn with_harm(finding: Finding) -> Finding {
     if finding.has_key(OFFSETS) {
-        return finding.harm(Damage::UnusableIfOnAll("consumer groups hang without more brokers"));
+        return finding
+            .harm(Damage::UnusableIfOnAll("consumer groups hang because there are too few brokers"));
     }
     if finding.has_key(DEFAULT) {
-        return finding.harm(Damage::UnusableIfOnAll("new topics cannot be created without more brokers"));
+        return finding
+            .harm(Damage::UnusableIfOnAll("new topics cannot be created because there are too few brokers"));
     }
     finding
 }
 
 /// The message for replication factors that are left at their default of 3.
 fn message_for_defaults(keys: &[&str], brokers: &Brokers<'_>) -> String {
-    let (verb, defaults) = if keys.len() == 1 { ("is", "its default is") } else { ("are", "the default is") };
-    format!("{} {verb} not set; {defaults} 3, but the cluster has {}", join_names(keys), brokers.describe())
+    let (verb, defaults) = if keys.len() == 1 { ("is", "defaults to") } else { ("are", "default to") };
+    format!(
+        "{} {verb} not set and {defaults} 3, but the cluster has {}",
+        join_names(keys),
+        brokers.describe()
+    )
 }

@@ -57,7 +57,10 @@ fn oauth(channel: &Channel<'_>, module: &Module<'_>) -> Option<Lack> {
     {
         return Some(Lack {
             what: "cannot check tokens, because sasl.oauthbearer.jwks.endpoint.url is not set".to_owned(),
-            help: "Set sasl.oauthbearer.jwks.endpoint.url to the address where the provider of the tokens publishes its keys.".to_owned(),
+            help:
+                "Set sasl.oauthbearer.jwks.endpoint.url to the URL at which the identity provider publishes \
+                 its keys."
+                    .to_owned(),
             // Later releases only notice when a client logs in.
             stops: VersionSet::before((4, 1, 0)),
         });
@@ -73,9 +76,10 @@ fn oauth(channel: &Channel<'_>, module: &Module<'_>) -> Option<Lack> {
     }
     let handler = channel.own_key("oauthbearer.sasl.login.callback.handler.class");
     Some(Lack {
-        what: "makes Kafka create a token for itself, which it cannot".to_owned(),
+        what: "requires a token for the broker itself, which Kafka cannot create".to_owned(),
         help: format!(
-            "Remove the options of the login module if only clients log in here, or else set {handler}."
+            "Remove the options of the login module if only clients authenticate on this listener, or else \
+             set {handler}."
         ),
         stops: VersionSet::all(),
     })
@@ -96,7 +100,7 @@ fn kerberos(channel: &Channel<'_>, module: &Module<'_>) -> Option<Lack> {
         });
     }
     (is_true("useKeyTab") && !is_true("storeKey")).then(|| Lack {
-        what: "does not keep the key of the broker".to_owned(),
+        what: "does not store the broker's key".to_owned(),
         help: "Without the key, the broker cannot check the tickets of clients. Add storeKey=true to the login module.".to_owned(),
         stops: VersionSet::NONE,
     })
@@ -104,9 +108,12 @@ fn kerberos(channel: &Channel<'_>, module: &Module<'_>) -> Option<Lack> {
 
 fn finding(channel: &Channel<'_>, module: &Module<'_>, mechanism: &str, lack: Lack) -> Option<Finding> {
     let node = channel.node;
-    let message =
-        format!("the login for {mechanism} on the listener {} of {node} {}", channel.name, lack.what);
-    let result = if lack.stops.is_empty() { "" } else { "Kafka stops when it opens the listener. " };
+    let message = format!(
+        "the JAAS configuration for {mechanism} on the listener {} of {node} {}",
+        channel.name, lack.what
+    );
+    let result =
+        if lack.stops.is_empty() { "" } else { "Kafka cannot open the listener, so it fails to start. " };
     let finding = Finding::at(Code::KL702, module.place, message)
         .label("incomplete")
         .related_value(channel.place, "the listener")

@@ -231,8 +231,9 @@ fn provider(node: &Node, setting: &Setting) -> Option<(VersionSet, Finding)> {
         .label("no such provider")
         .related_value(providers.place(), "enabled here")
         .help(
-            "Kafka loads every provider in config.providers when it starts, and stops if one does not exist. \
-             Correct the class name (EnvVarConfigProvider needs Kafka 3.5 or later), or remove the provider.",
+            "Kafka loads every provider in config.providers at startup, and fails if one does not exist. \
+             Correct the class name (EnvVarConfigProvider needs Kafka 3.5 or later), or remove the \
+             provider.",
         )
         .key(setting.key());
     Some((VersionSet::all().without(having), finding))
@@ -493,7 +494,7 @@ fn form(ty: Type, validator: &str, default: Option<&str>) -> String {
         Type::String | Type::Password if range.is_empty() => "a value that is not empty".to_owned(),
         Type::String | Type::Password => format!("one of these: {range}"),
     };
-    format!("Kafka refuses this value. Use {wanted}{default}.")
+    format!("Kafka rejects this value. Use {wanted}{default}.")
 }
 
 /// The releases whose `ConfigDef` refuses `value` for `key`, and why.

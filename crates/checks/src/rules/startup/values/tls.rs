@@ -136,7 +136,8 @@ fn fault(setting: &Setting) -> Option<Fault<'_>> {
         let help = "Every connection fails. Java only knows TLSv1.2 and TLSv1.3, and older ones that are switched off.";
         (element(|e| !PROTOCOLS.contains(&e))?, help, true)
     } else if key.ends_with("ssl.cipher.suites") {
-        let help = "Every connection fails. This is a name of OpenSSL; in Java, the names begin with TLS_, as in TLS_AES_256_GCM_SHA384.";
+        let help = "Every connection fails. This is an OpenSSL name; in Java, the names begin with TLS_, as in \
+             TLS_AES_256_GCM_SHA384.";
         (element(|e| !e.starts_with("TLS_") && !e.starts_with("SSL_"))?, help, true)
     } else if NO_TYPES.iter().any(|name| name.eq_ignore_ascii_case(value.as_str())) {
         let help = "Kafka refuses to start. Write PKCS12 for a file that ends in .p12 or .pfx, and PEM for certificates and keys in text form.";
