@@ -1,8 +1,12 @@
 //! KL010, KL018: an entry in a list of variables with something else than `=` between its name and its value.
 
+use super::known_keys;
 use crate::base::prelude::*;
 use knowledge::image::variable::is_for_image;
 use knowledge::neighbour::variables::names_servers;
+use model::DocumentKind;
+
+const ONLY_EQUALS: &str = "In a list, only `=` separates the name of a variable from its value.";
 
 /// KL018: `- NAME:value` is a name without a value.
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
@@ -28,12 +32,11 @@ fn with_colon(cx: &Context<'_>, at: ProcessRef, process: &Process, variable: &Va
     }
 
     let sign = entry.range(name.len()..entry.as_str().len() - value.len());
-    let message = format!("{process} does not get {name}, because its entry has `{sign}` in place of `=`");
-    let finding = Finding::at(Code::KL018, sign, message)
-        .label("part of the name")
-        .help(format!("In a list, only `=` ends the name of a variable. Write `{name}=` before the value."))
-        .replacing(sign, '=')
-        .key(name);
+    let finding = match meant_name(node, name) {
+        Some(meant) => wrong_separator(process, entry, meant, sign),
+        None => unclear_name(process, sign),
+    };
+    let finding = finding.label("read as part of the name").key(name);
 
     let Some(node) = node else { return Some(finding.typo()) };
     let image = image_facts(node);
@@ -47,6 +50,49 @@ fn with_colon(cx: &Context<'_>, at: ProcessRef, process: &Process, variable: &Va
         None => finding.typo(),
     };
     Some(cx.about(node, finding))
+}
+
+/// The variable that an entry was meant to set, given the text before its first colon.
+///
+/// That colon may belong to the value, as in `KAFKA_CONTROLLER_QUORUM_VOTERS-1@bus:9093`.
+fn meant_name<'a>(node: Option<&Node>, written: &'a str) -> Option<&'a str> {
+    let is_in_name = |c: char| c.is_ascii_alphanumeric() || "_.".contains(c);
+    let rest = written.trim_start_matches(is_in_name);
+    // Spring also accepts hyphens: `SPRING_KAFKA_BOOTSTRAP-SERVERS`.
+    if rest.is_empty() || (names_servers(written) && rest.chars().all(|c| is_in_name(c) || c == '-')) {
+        return Some(written);
+    }
+
+    let name = written.strip_suffix(rest)?;
+    let value = rest.strip_prefix(['-', ' ', '+', ';'])?;
+    let is_known = names_servers(name) || node.is_some_and(|node| is_setting(node, name));
+    (is_known && value.starts_with(char::is_alphanumeric)).then_some(name)
+}
+
+/// Does the image of `node` turn the variable `name` into a setting that Kafka knows?
+fn is_setting(node: &Node, name: &str) -> bool {
+    let key = image_facts(node).property(name, node.versions);
+    key.is_some_and(|key| known_keys::is_known(DocumentKind::Server, &key))
+}
+
+/// The character after `name` in `entry` should be `=`. It is `colon`, or comes before it.
+fn wrong_separator(process: &Process, entry: Slice<'_>, name: &str, colon: Slice<'_>) -> Finding {
+    let width =
+        entry.as_str().get(name.len()..).and_then(|rest| rest.chars().next()).map_or(0, char::len_utf8);
+    let sign = entry.range(name.len()..name.len() + width);
+    let message = format!("{process} does not get {name}, because its entry has `{sign}` instead of `=`");
+    let help = format!("Write `{name}=` before the value. {ONLY_EQUALS}");
+    let finding = Finding::at(Code::KL018, colon, message).help(help);
+
+    // Any other separator is inferred, and the fix for the missing setting may already add the same variable.
+    if sign.span() == colon.span() { finding.replacing(colon, '=') } else { finding }
+}
+
+/// The text before `colon` is not a variable name, and nothing shows where the name ends.
+fn unclear_name(process: &Process, colon: Slice<'_>) -> Finding {
+    let message = format!("{process} does not get this variable, because there is no `=` after its name");
+    Finding::at(Code::KL018, colon, message)
+        .help(format!("Put `=` between the name and the value. {ONLY_EQUALS}"))
 }
 
 /// Adds what to write to a KL010, if that is at `- NAME = value` or `- NAME: value`.
