@@ -20,11 +20,11 @@ pub fn beyond(limit: Limit, span: Span, what: &str) -> Gap {
 
 /// One step takes about as long as one part of an expression does.
 const STEPS: usize = 40_000_000;
-const TOO_MANY_STEPS: Limit = "it takes more than is left of the limit of 40 million steps for a run";
+const TOO_MANY_STEPS: Limit = "it would exceed the limit of 40 million steps per run";
 
 /// An estimate of the memory that stays in use.
 const BYTES: usize = 256 << 20;
-const TOO_MANY_BYTES: Limit = "it takes more than is left of the limit of 256 MiB for a run";
+const TOO_MANY_BYTES: Limit = "it would exceed the limit of 256 MiB per run";
 
 /// What is left for one reader.
 #[derive(Debug)]

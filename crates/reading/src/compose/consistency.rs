@@ -225,7 +225,7 @@ fn cycles(services: &[Read], problems: &mut Problems) {
                     Some(0) => way.push((*to, 0)),
                     Some(1) => {
                         let name = services.get(here).map(|r| r.service.name.as_str());
-                        problems.refuse(text.span(), name, "these services depend on each other in a circle");
+                        problems.refuse(text.span(), name, "these services have a circular dependency");
                     }
                     _ => {}
                 },

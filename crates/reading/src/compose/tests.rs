@@ -291,7 +291,7 @@ fn rings_end() {
         "d/compose.yaml",
         "services: {a: {image: x, depends_on: [b]}, b: {image: x, depends_on: [a]}}\n",
     )]);
-    assert_eq!(messages(&p), ["these services depend on each other in a circle"]);
+    assert_eq!(messages(&p), ["these services have a circular dependency"]);
     let mut chain = String::from("services:\n  k0: {image: x}\n");
     for i in 1..2000 {
         chain.push_str(&format!("  k{i}: {{extends: k{}}}\n", i - 1));

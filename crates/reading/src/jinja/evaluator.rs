@@ -15,7 +15,7 @@ use crate::text::{Slice, Text};
 
 /// How deep statements, expressions and variables may be inside each other.
 pub(super) const MAX_DEPTH: usize = 100;
-const TOO_DEEP: Limit = "it has expressions or values inside each other beyond the limit of 100 levels";
+const TOO_DEEP: Limit = "its expressions or values are nested beyond the limit of 100 levels";
 
 /// The largest [`Value::size`]. A list that has another one twice costs nothing, until somebody prints it.
 const MAX_SIZE: usize = 200_000;

@@ -26,37 +26,40 @@ impl Cause {
 }
 
 const WITH_RIGHTS: &str =
-    "Save it again as a user with the rights Describe and DescribeConfigs for the cluster and all topics.";
+    "Save it again as a user with Describe and DescribeConfigs permissions on the cluster and all topics.";
 
 pub(super) const EMPTY: Cause = Cause {
-    what: "is empty: the tool failed, its user lacks the rights, or there are no topics",
+    what: "is empty: the tool failed, its user lacks permission, or there are no topics",
     help: "Run its command again, and read what it prints. If the cluster has no topics, delete the file.",
 };
 pub(super) const FOREIGN: Cause = Cause {
     what: "is not a description from kafka-topics, kafka-configs, kafka-metadata-quorum or kafka-features",
     help: "Move it out of this folder. `kraftlint state` prints the commands whose output can be read.",
 };
-pub(super) const CUT: Cause = Cause { what: "is cut short", help: "Save the whole output again." };
-pub(super) const ONLY_HEADING: Cause =
-    Cause { what: "has a heading but no settings: the tool was refused, or cut short", help: WITH_RIGHTS };
+pub(super) const CUT: Cause = Cause { what: "is truncated", help: "Save the whole output again." };
+pub(super) const ONLY_HEADING: Cause = Cause {
+    what: "has a heading but no settings: the request was denied, or the output is truncated",
+    help: WITH_RIGHTS,
+};
 pub(super) const MIXED: Cause = Cause {
     what: "contradicts another output in its folder",
     help: "Use one folder for each cluster, and delete the older outputs.",
 };
 pub(super) const LACKS_TOPIC: Cause = Cause {
-    what: "has a topic that the output of kafka-topics lacks, so that is older or cut short",
+    what: "has a topic that is missing from the output of kafka-topics, so that output is outdated or \
+         truncated",
     help: "Save both outputs again.",
 };
 
-const NO_RIGHTS: Cause =
-    Cause { what: "shows that the tool was refused: authorization failed", help: WITH_RIGHTS };
+const NO_RIGHTS: Cause = Cause { what: "shows that authorization failed", help: WITH_RIGHTS };
 const NO_LOGIN: Cause = Cause {
-    what: "shows that the tool was refused: authentication failed",
-    help: "Check the login and the trust store in the file for --command-config, and save it again.",
+    what: "shows that authentication failed",
+    help: "Check the credentials and the trust store in the file for --command-config, and save it again.",
 };
 const NO_ANSWER: Cause = Cause {
     what: "shows that the tool timed out, or could not connect",
-    help: "Check --bootstrap-server, and save it again. A listener with TLS or a login needs --command-config.",
+    help: "Check --bootstrap-server, and save it again. A listener with TLS or authentication needs \
+         --command-config.",
 };
 const NOT_FOUND: Cause = Cause {
     what: "shows that the tool or its container was not found",

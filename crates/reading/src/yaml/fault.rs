@@ -289,7 +289,7 @@ pub(super) fn invisible(source: &str, at: usize) -> Option<(Range<usize>, String
         if invisible::name(c).is_some() {
             if leads || before == ':' || source.as_bytes().get(behind) == Some(&b':') {
                 let message = format!(
-                    "there is an invisible {} where a space belongs; YAML reads it as a letter",
+                    "there is an invisible {} where a space belongs; YAML does not treat it as whitespace",
                     invisible::describe(c)
                 );
                 return Some((above + i..behind, message));

@@ -30,7 +30,7 @@ fn finding(cx: &WholeRun<'_>, code: Code, contradiction: &Contradiction) -> Opti
     let file = cx.sources.name(of_copy.span().file);
     let (name, what) = (path::file_name(file), if *key == "listeners" { "controller port" } else { key });
 
-    let message = format!("{name} has the address of the container {container}, but another {what}");
+    let message = format!("{name} has the same address as the container {container}, but a different {what}");
     let mut finding = Finding::at(code, of_copy.slice().trim(), message)
         .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
@@ -39,8 +39,13 @@ fn finding(cx: &WholeRun<'_>, code: Code, contradiction: &Contradiction) -> Opti
         .hiding_nothing()
         .label("in this file")
         .related_value(of_container.slice().trim(), format!("in the container {container}"))
-        .help("The container does not read this file, so only one of the two values is in effect. Give both the value that you mean.")
-        .advise(format!("If nothing uses the file, delete it, or add \"{file}\" to `exclude` in kraftlint.toml."))
+        .help(
+            "Use the same value in both places. The container does not read this file, so only one of the \
+             two values takes effect.",
+        )
+        .advise(format!(
+            "If nothing uses the file, delete it, or add \"{file}\" to `exclude` in kraftlint.toml."
+        ))
         .key(*key);
     finding.cluster = cx.cluster_of(container);
     Some(finding)

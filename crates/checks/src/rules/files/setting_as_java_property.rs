@@ -36,13 +36,13 @@ fn finding(name: &Text, value: &Text) -> Option<Finding> {
     }
     let (option, key) = jvm::options(value).find_map(|option| Some((option, setting(option)?)))?;
     let is_costly = jvm::options(value).filter_map(setting).any(cost::matters);
-    let message = format!("Kafka does not read {key} from the options for Java");
+    let message = format!("Kafka does not read {key} from the JVM options");
     let finding = Finding::at(Code::KL020, option, message)
         .severity(cost::severity(is_costly))
         .label("has no effect here")
         .help(format!(
-            "{name} is for Java itself. Set {key} in Kafka's properties file or, in a container, as its own \
-             variable."
+            "{name} only configures the JVM. Set {key} in Kafka's properties file or, in a container, as \
+             its own variable."
         ))
         .key(key);
     Some(finding)

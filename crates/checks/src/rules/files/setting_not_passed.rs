@@ -42,7 +42,7 @@ fn of_file(cx: &WholeRun<'_>, deployment: &Deployment, node: &Node, entries: &[E
     let message = format!("{own} in {} does not reach {node}", cx.sources.name(place.file));
     let mut finding = Finding::new(Code::KL018, place, message)
         .severity(cost::severity(is_costly))
-        .label("no container gets it")
+        .label("not passed to any container")
         .help(format!(
             "Compose only uses .env to fill in ${{{own}}} in the compose file. Add `{own}: ${{{own}}}` to the environment of the service, or \
              name the file under env_file."
@@ -50,7 +50,7 @@ fn of_file(cx: &WholeRun<'_>, deployment: &Deployment, node: &Node, entries: &[E
         .related(node.anchor, format!("runs without {key}"))
         .key(key);
     for (name, key) in lost {
-        finding = finding.related(name.span(), "nor this one").key(key);
+        finding = finding.related(name.span(), "not passed either").key(key);
     }
     Some(cx.about(node, finding))
 }

@@ -38,7 +38,7 @@ fn started_twice(cx: &OneCluster<'_>) -> Option<Finding> {
 
     let finding = Finding::at(Code::KL620, started.slice(), format!("this script starts {node} twice, and never starts {forgotten}"))
         .label(format!("the file of {node} again"))
-        .related(first.span, "the first start")
+        .related(first.span, "first started here")
         .help(format!("Kafka cannot run twice with one data directory, and {forgotten} is missing from the cluster. Write {meant} here."));
     Some(finding.severity(Severity::Warning).node(forgotten).key("ExecStart"))
 }
@@ -57,7 +57,7 @@ fn finding(node: &Node) -> Option<Finding> {
     let message = format!("Kafka starts with {started}, but {node} is set up in another file: {written}");
     let finding = Finding::at(Code::KL620, started.slice(), message)
         .label("no script writes or formats this file")
-        .related(written.place(), "the file of the node")
+        .related(written.place(), "the node's configuration")
         .help(format!(
             "Unless one file is a copy of the other, Kafka runs without the node's settings and does not join the \
              cluster. Start it with {written}."

@@ -13,7 +13,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         }
         let name = process.name.as_str();
         let help = format!(
-            "Its container has only a part of the settings of a node. Move the block above `services`, as x-{}.",
+            "Its container has only some of the settings that a node needs. Move the block above \
+             `services`, as x-{}.",
             name.trim_start_matches("x-")
         );
         let message = format!("{name} is a template for other services, but Compose starts it, too");

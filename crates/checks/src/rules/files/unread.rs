@@ -7,8 +7,8 @@ use model::{Form, Unread};
 use reading::container::Gap;
 
 const RENDER_CHART: &str = "Add --render, which runs `helm template` and checks its output.";
-const WHOLE_PLAYBOOK: &str =
-    "Run kraftlint on a folder that has the playbook, its roles and an inventory with the hosts for Kafka.";
+const WHOLE_PLAYBOOK: &str = "Run kraftlint on a folder that contains the playbook, its roles and an inventory that lists the Kafka \
+     hosts.";
 const PIPE_CHART: &str = "To check it, run `helm template CHART -f VALUES | kraftlint -`.";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -53,14 +53,19 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
                 .label("here")
                 .severity(if is_beside { Severity::Warning } else { Severity::Error })
                 .effect(Effect::RefusesStart, None)
-                .help("kubectl stops here, so this object is not applied. Correct this line, or the one before it.");
+                .help(
+                    "Fix the syntax on this line or the one before it. kubectl stops here, so this object \
+                     is not applied.",
+                );
             inside
                 .iter()
-                .fold(finding, |finding, inside| finding.related(*inside, "in the part that starts here"))
+                .fold(finding, |finding, inside| finding.related(*inside, "in the block that starts here"))
         }
-        Form::Chart(values) if values.is_empty() => {
-            unread("chart", "this Helm chart was not rendered", RENDER_CHART.into())
-        }
+        Form::Chart(values) if values.is_empty() => unread(
+            "chart",
+            "this Helm chart was not rendered, so its templates were not checked",
+            RENDER_CHART.into(),
+        ),
         Form::Chart(values) => unread(
             "chart",
             &format!(
@@ -71,36 +76,38 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         ),
         Form::Release => unread(
             "chart",
-            "this line installs a Helm chart, which was not rendered",
+            "the Helm chart that this line installs was not rendered, so it was not checked",
             or_finished_file(PIPE_CHART),
         ),
         Form::Values => unread(
             "values",
-            "this looks like a Helm values file for Kafka, but kraftlint cannot tell which chart deploys Kafka with it",
+            "this looks like a Helm values file for Kafka, but it was not checked, because kraftlint cannot \
+             tell which chart it belongs to",
             or_finished_file(PIPE_CHART),
         ),
         Form::Overlay => unread(
             "overlay",
-            "this Kustomize overlay was not rendered",
+            "this Kustomize overlay was not rendered, so it was not checked",
             "Add --render, which runs `kustomize build` and checks its output.".into(),
         ),
         Form::NotRendered { what: "condition", .. } => unread(
             "chart",
-            "the Kafka in this template was not rendered, because its condition asks the cluster",
+            "the Kafka resources in this template were not rendered, because their condition queries the \
+             Kubernetes cluster",
             FINISHED_FILE,
         ),
         Form::NotRendered { what: "installation", .. } => unread(
             "chart",
-            "this release was not rendered, because some of its values are not known",
+            "this Helm release was not rendered, because some of its values are not known",
             or_finished_file(PIPE_CHART),
         ),
         Form::NotRendered { what: "play", reason, .. } => unread(
             "inventory",
-            &format!("the hosts of this play are a guess, because {reason}"),
-            "Keep an inventory beside the playbook, and name one of its groups in `hosts`.".into(),
+            &format!("kraftlint had to guess the hosts of this play, because {reason}"),
+            "Put an inventory next to the playbook, and use one of its groups in `hosts`.".into(),
         ),
         Form::NotRendered { what: "Jinja template", reason, .. } => {
-            unread("template", &format!("this template was not filled in: {reason}"), FINISHED_FILE)
+            unread("template", &format!("this template could not be rendered: {reason}"), FINISHED_FILE)
         }
         Form::NotRendered { what, reason, inputs } => {
             let key = if *what == "overlay" { "overlay" } else { "chart" };
@@ -108,7 +115,7 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
             unread(
                 key,
                 &format!("this {what} was not rendered: {reason}"),
-                or_finished_file("Fix that if you can."),
+                or_finished_file("Fix this problem if you can."),
             )
         }
         Form::Resource(kind) if kind == "KafkaNodePool" => unread(
@@ -124,12 +131,15 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         ),
         Form::Resource(kind) => unread(
             "kind",
-            &format!("kraftlint cannot tell which nodes the operator creates for this {kind}"),
+            &format!(
+                "this {kind} was not checked, because kraftlint cannot tell which nodes its operator creates"
+            ),
             FINISHED_FILE,
         ),
         Form::Pod => unread(
             "image",
-            "this seems to run a Kafka node, but kraftlint cannot tell which settings its image adds",
+            "this looks like a Kafka node, but it was not checked, because kraftlint cannot tell which \
+             settings its image adds",
             FINISHED_FILE,
         ),
         Form::ManyPods(most) => {
@@ -141,36 +151,39 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         }
         Form::Inventory => unread(
             "inventory",
-            "the hosts of this Ansible inventory were not checked: kraftlint could not work out their Kafka settings from these files",
+            "the hosts of this Ansible inventory were not checked: kraftlint could not determine their \
+             Kafka settings from these files",
             or_finished_file(WHOLE_PLAYBOOK),
         ),
         Form::EnvFile => unread(
             "env_file",
             "this env file has values for a Kafka node, but was not read",
             or_finished_file(
-                "If it is for a compose file, add a [[project]] with `files` and `env_files` to kraftlint.toml. Add one [[project]] for each host or environment.",
+                "If it belongs to a compose file, add a [[project]] with `files` and `env_files` to \
+                 kraftlint.toml. Add one [[project]] for each host or environment.",
             ),
         ),
         Form::Template => unread(
             "template",
-            "this template has Kafka server settings, but kraftlint could not fill in its placeholders",
+            "the Kafka server settings in this template were not checked, because kraftlint could not fill \
+             in its placeholders",
             supply::TEMPLATE,
         ),
         Form::Settings => unread(
             "settings",
-            "this file may define or change Kafka nodes, but kraftlint cannot tell how its settings are used",
+            "this file may configure Kafka nodes, but it was not checked, because kraftlint cannot tell how \
+             its settings are used",
             if is_for_ansible(cx, *span) { or_finished_file(WHOLE_PLAYBOOK) } else { supply::UNUSED_FILE },
         ),
         Form::ManySources(most) => unread(
             "sources",
             &format!("this source file and those after it were not read: kraftlint searches at most {most}"),
-            "Use --exclude to leave out folders without Kafka clients.".into(),
+            "Use --exclude to skip folders without Kafka clients.".into(),
         ),
         Form::LargeSource(most) => unread(
             "sources",
             &format!("this source file was not read: it is larger than {} KiB", most / 1024),
-            "Move its Kafka settings into a smaller file. If it is generated, use --exclude to leave it out."
-                .into(),
+            "Move its Kafka settings into a smaller file. If it is generated, skip it with --exclude.".into(),
         ),
     }
 }

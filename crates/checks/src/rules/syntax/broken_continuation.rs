@@ -89,7 +89,7 @@ impl Cut {
         };
         Finding::new(Code::KL017, self.place, format!("the command ends too early, because {why}"))
             .label("does not continue the command")
-            .help(format!("The command runs without the lines below. {advice}"))
+            .help(format!("{advice} Otherwise the command runs without the lines below it."))
             .effect(Effect::RefusesStart, None)
     }
 }

@@ -57,8 +57,8 @@ fn judge(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> {
     }
 
     let help = format!(
-        "{} starts the first word as a program. To run several commands, write a list: \
-         [\"sh\", \"-c\", \"the whole text\"].",
+        "{} runs the first word as the executable. To run several commands, write a list: [\"sh\", \"-c\", \
+         \"the whole text\"].",
         wording(&cx.deployment.platform).starter
     );
     let parts = [&process.entrypoint, &process.command].into_iter().flatten();
@@ -75,7 +75,7 @@ fn judge(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> {
     let again = if starts_with_tool { words.iter().skip(1).find(|w| is_tool(w.as_str())) } else { None };
     let (sign, what) = match (sign, again) {
         (Some(sign), _) => (sign, "only a shell understands this"),
-        (None, Some(again)) => (again, "taken as an argument of the first command"),
+        (None, Some(again)) => (again, "treated as an argument of the first command"),
         _ => return None,
     };
     let message =

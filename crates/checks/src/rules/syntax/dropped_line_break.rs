@@ -103,7 +103,7 @@ fn joined(cx: &OneFile<'_>, first: &Entry, second: &Entry) -> Option<Finding> {
     let template = cx.sources.file(id);
     let line = last_line(template, first, second)?;
     let cause = Cause::after(template, line)?;
-    let message = format!("Ansible drops the line break {} this tag, so {result}", cause.side);
+    let message = format!("Ansible removes the line break {} this tag, so {result}", cause.side);
 
     let mut finding = Finding::new(Code::KL012, Span::new(id, cause.tag), message)
         .label("joins two lines")
@@ -167,15 +167,16 @@ impl Cause {
             (None, Some(next)) if ends_with_block => format!("Remove the minus from the next `{next}`"),
             (Some(sign), None) | (None, Some(sign)) => format!("Remove the minus from `{sign}`"),
             (None, None) if ends_with_block => {
-                let help = "Ansible drops the line break after a tag that ends a line, so Kafka reads two lines as one. Add an empty line directly below the marked tag.";
+                let help = "Add an empty line directly below the marked tag. When a line ends with a tag, Ansible \
+                     removes the line break, so Kafka reads two lines as one.";
                 return Some(Cause { tag: line.last_tag()?, side: "after", help: help.to_owned() });
             }
             (None, None) => return None,
         };
         let add = if ends_with_block { ", and add an empty line after this tag" } else { "" };
         let help = format!(
-            "A minus in a tag drops the line breaks beside it, so Kafka reads two lines as one. \
-             {remove}{add}."
+            "{remove}{add}. A minus sign in a tag strips the line breaks next to it, so Kafka reads two \
+             lines as one."
         );
 
         if ends_with_block || own_minus.is_some() {

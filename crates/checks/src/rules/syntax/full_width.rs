@@ -12,7 +12,10 @@ pub(super) fn finding(cx: &Context<'_>, name: &Text, key: &str, value: &Text) ->
     let message = format!("the value of {name} has {} in place of `{}`", first.name, first.meant);
     let mut finding = Finding::at(Code::KL013, place(first), message)
         .label(format!("write `{}`", first.meant))
-        .help("Kafka only knows the punctuation of ASCII, so it cannot split this value. Replace each marked sign.")
+        .help(
+            "Kafka only recognises ASCII punctuation, so it cannot split this value. Replace each marked \
+             character.",
+        )
         .key(key)
         .typo();
     for sign in others {

@@ -8,9 +8,9 @@ use knowledge::kafka::{class, jaas, jaas_section};
 use knowledge::neighbour::variables::bare;
 use reading::source::Content;
 
-const HELP: &str = "Java cannot parse the login, so the program stops with \"Configuration Error\" or \
-    \"Could not find a … entry\". Write the module, the word required, the options with their values in \
-    double quotes, and one semicolon at the end.";
+const HELP: &str = "Java cannot parse this JAAS configuration, and fails with \"Configuration Error\" or \"Could not find \
+     a … entry\". Write the module, the word required, the options with their values in double quotes, and \
+     one semicolon at the end.";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for file in cx.sources.ids().filter(|file| !cx.sources.name(*file).ends_with(".md")) {
@@ -172,10 +172,10 @@ fn absent(cx: &WholeRun<'_>, at: ProcessRef, settings: &KafkaSettings) -> Option
     {
         return None;
     }
-    let message = format!("{process} uses {}, but has no login", protocol.value.as_str().trim());
+    let message = format!("{process} uses {}, but has no credentials", protocol.value.as_str().trim());
     let help = "The tool stops with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Set sasl.jaas.config in this file.";
     let finding = Finding::at(Code::KL815, protocol.place(), message)
-        .label("needs a login")
+        .label("requires credentials")
         .help(help)
         .key(protocol.key());
     Some(finding)
@@ -189,10 +189,10 @@ fn incomplete(who: &str, settings: &KafkaSettings, setting: &Setting) -> Option<
         return None;
     }
 
-    let message = format!("the login of {who} has no option {option}");
+    let message = format!("the JAAS configuration of {who} has no option {option}");
     let finding = Finding::at(Code::KL815, setting.name.slice(), message)
         .label("incomplete")
-        .help("The client cannot log in. Give the login module both options, username and password.")
+        .help("The client cannot authenticate. Give the login module both options, username and password.")
         .key(setting.name.as_str());
     Some(finding)
 }
@@ -207,7 +207,7 @@ fn unreadable(who: &str, setting: &Setting) -> Option<Finding> {
         }
     };
     let name = setting.name.as_str();
-    let message = format!("the login of {who} cannot be read: {name} {fault}");
+    let message = format!("the JAAS configuration of {who} cannot be read: {name} {fault}");
     let finding = Finding::at(Code::KL860, setting.place(), message)
         .label("Java cannot read this")
         .help(HELP)

@@ -212,7 +212,10 @@ fn undeclared(
     let first = asked.iter().find(is_needed).or(asked.first())?;
     let mut finding = Finding::new(Code::KL010, first.0, format!("Compose rejects the file: {message}"))
         .label("here")
-        .help("No service of the project starts until this is fixed. Define or correct the name; if another compose file has it, list both files in a [[project]] in kraftlint.toml.");
+        .help(
+            "Correct the name, or define it. No service in the project can start until this is fixed. If \
+             another compose file defines the name, list both files in a [[project]] in kraftlint.toml.",
+        );
     for (span, _) in asked.iter().filter(|a| a.0 != first.0) {
         finding = finding.related(*span, "and here");
     }
@@ -229,7 +232,7 @@ fn is_label(variable: &str) -> bool {
     ends_with_any(variable, &["BROKER_RACK", "CLIENT_RACK", "CLIENT_ID", "CLUSTER_ID"])
 }
 
-const NOTHING_STARTS: &str = "No service of the project starts until this is fixed.";
+const NOTHING_STARTS: &str = "No service in the project can start until this is fixed.";
 
 fn unreadable(span: Span, path: &str, reason: &ReadError) -> Finding {
     Finding::new(Code::KL001, span, format!("{path} cannot be read: {reason}"))
@@ -259,17 +262,17 @@ fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sin
         Problem::Syntax { span, message, inside } => {
             let mut finding = Finding::new(Code::KL002, *span, format!("Compose cannot parse this YAML: {message}"))
                 .label("here")
-                .help("Compose rejects the whole file, so no service starts until this is fixed.");
+                .help("Compose rejects the whole file, so no service can start until this is fixed.");
             if let Some(inside) = inside {
-                finding = finding.related(*inside, "in the part that starts here");
+                finding = finding.related(*inside, "in the block that starts here");
             }
             out.push(finding);
         }
         Problem::DuplicateKey { first, second, key } => out.push(
             Finding::new(Code::KL003, *second, format!("the key `{key}` appears twice in the same mapping"))
-                .label("second time")
-                .related(*first, "first time")
-                .help("Compose rejects a file with a repeated key. Keep only one of the two.")
+                .label("defined again here")
+                .related(*first, "first defined here")
+                .help("Keep only one of the two. Compose rejects a file with a duplicate key.")
                 .key(key.clone()),
         ),
         Problem::Interpolation { span, path } => out.push(
@@ -307,9 +310,10 @@ fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sin
             let mut finding =
                 Finding::new(Code::KL005, *second, format!("{name} is set twice for {service}; the last one wins"))
                     .severity(cost::severity(!is_tuning(name)))
-                    .label(if same { "same value again" } else { "this one overrides the other" })
-                    .related(*first, if same { "first time" } else { "this one is ignored" })
-                    .help("In list form, Compose silently uses the last entry. Keep the right one and remove the other.")
+                    .label(if same { "repeats the same value" } else { "overrides the earlier value" })
+                    .related(*first, if same { "first defined here" } else { "this value is ignored" })
+                    .help("Keep the entry that you want, and remove the other. Compose silently uses the last \
+                         entry in the list.")
                     .key(name.clone());
             if same {
                 finding = finding.severity(Severity::Info).effect(Effect::Hygiene, None);
@@ -329,9 +333,10 @@ fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sin
                 finding
                     .severity(Severity::Error)
                     .effect(Effect::RefusesStart, Some(RefusedBy::Image))
-                    .help("Java takes the text in quotes for the name of a class: `Could not find or load main class`. Remove the quotes.")
+                    .help("Java treats the quoted text as a class name: `Could not find or load main class`. \
+                         Remove the quotes.")
             } else if matches!(name.trim_start_matches("CONNECT_"), "KEY_CONVERTER" | "VALUE_CONVERTER") {
-                finding.severity(Severity::Error).help("The worker finds no class whose name has quotes, and ends. Remove them.")
+                finding.severity(Severity::Error).help("Remove the quotes. The worker treats them as part of the class name, and exits.")
             } else {
                 finding.idle_if(is_label(name), "the value is only compared with others of its kind")
             });

@@ -9,6 +9,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let finding = Finding::new(Code::KL002, *span, message);
         // Its own parser may accept more.
         let finding = finding.label("here").severity(Severity::Warning).effect(Effect::Misbehaves, None);
-        out.push(finding.help("The program gets none of these settings. Check the indentation and the quotes here and on the line before."));
+        out.push(finding.help(
+            "Check the indentation and the quotes on this line and the one before it. Until then, none of \
+             these settings take effect.",
+        ));
     }
 }

@@ -43,9 +43,9 @@ fn duplicate(before: &Property, after: &Property, out: &mut Sink) {
         format!("{key} is set more than once; the last one wins"),
     )
     .severity(cost::severity(!cost::is_tuning(key)))
-    .label(if same { "same value again" } else { "set again here" })
-    .related_value(before.key.slice(), if same { "first time" } else { "this one is ignored" })
-    .help("Kafka silently uses the last value. Keep only the right one.")
+    .label(if same { "repeats the same value" } else { "set again here" })
+    .related_value(before.key.slice(), if same { "first set here" } else { "this value is ignored" })
+    .help("Keep the line that you want, and remove the rest. Kafka silently uses the last value.")
     .key(key);
     if same {
         finding = finding.severity(Severity::Info).effect(Effect::Hygiene, None);
@@ -60,10 +60,13 @@ fn stray(document: &Document, property: &Property, out: &mut Sink) {
             Finding::at(
                 Code::KL012,
                 property.key.slice(),
-                "--override is an option of the start script, not a part of a setting",
+                "--override is an option of the start script, not part of a setting",
             )
             .label("read as the key")
-            .help("Kafka ignores this line. Remove --override, so that the line starts with the key."),
+            .help(
+                "Remove --override, so that the line starts with the key. As written, Kafka ignores the \
+                 line.",
+            ),
         );
     }
     let alone = property.separator.is_empty() && property.value.as_str().is_empty();
@@ -81,7 +84,8 @@ fn stray(document: &Document, property: &Property, out: &mut Sink) {
     let message = "this line is not a setting: it has no separator and is not a known key";
     let finding =
         Finding::new(Code::KL012, property.line, message).label("read as a key without a value").help(
-            "Kafka ignores it. Remove it, or end the line above with a backslash if the two belong together.",
+            "Kafka ignores this line. Remove it or, if it continues the line above, end that line with a \
+             backslash.",
         );
     out.push(finding);
 }
@@ -109,7 +113,8 @@ fn split(cx: &Context<'_>, document: &Document, property: &Property) -> Option<F
         Finding::at(Code::KL012, property.key.slice(), message)
             .label("read as the whole key")
             .help(format!(
-                "The rest of the line becomes the value of an unknown key, which is ignored. Write {whole}."
+                "Write the key as {whole}. A space ends the key, so Kafka sees an unknown key and ignores \
+                 the line."
             ))
             .key(key)
             .fix_if(property.value.edit(0..rest.len(), "").map(|rest| {
@@ -135,10 +140,10 @@ fn joined(document: &Document, property: &Property) -> Option<Finding> {
         let start = value.as_str().get(..end)?.rfind([',', ';', ' ', '\t'])? + 1;
         Some(value.range(start..end)).filter(|name| is_key(name.as_str()))
     })?;
-    let message = format!("{other} is not a setting here, but a part of the value of {key}");
+    let message = format!("{other} is read as part of the value of {key}, not as a separate setting");
     let finding = Finding::at(Code::KL012, other, message)
-        .label("on the line of another setting")
-        .help("Only the end of a line ends a value. Give each setting a line of its own.")
+        .label("on the same line as another setting")
+        .help("Put each setting on its own line. A value runs to the end of the line.")
         .key(key);
     Some(finding)
 }
@@ -178,11 +183,14 @@ fn note(cx: &Context<'_>, document: &Document, property: &Property, out: &mut Si
     let by = if document.kind == DocumentKind::Server { RefusedBy::Config } else { RefusedBy::Client };
 
     let result = if refused { ", which makes the value invalid" } else { "" };
-    let message = format!("this comment is part of the value of {key}{result}");
+    let message = format!("this comment becomes part of the value of {key}{result}");
     let mut finding = Finding::at(Code::KL006, note, message)
         .label("read as part of the value")
         .related_value(property.key.slice(), "the setting")
-        .help("Properties files do not support comments after a value. Move the comment to its own line, starting with #.")
+        .help(
+            "Move the comment to its own line, starting with #. Properties files do not support comments \
+             after a value.",
+        )
         .key(key)
         .fix_if(comment_above(cx, property, at));
     if refused {

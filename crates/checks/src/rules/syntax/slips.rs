@@ -37,22 +37,22 @@ fn finding(program: &str, Slip { span, mistake }: &Slip) -> Finding {
     };
     match mistake {
         Mistake::Yaml(why) => broken(Code::KL002, "YAML", why).help(format!(
-            "{program} refuses the whole file. Check the indentation and the quotes here and on the line \
-             before."
+            "Check the indentation and the quotes on this line and the one before it. {program} rejects the \
+             whole file."
         )),
         Mistake::Ini(why) => broken(Code::KL022, "inventory", why)
-            .help("Ansible only warns, and goes on without the rest of the file. Correct this line."),
+            .help("Ansible only warns, and continues without the rest of the file. Correct this line."),
         Mistake::Jinja(why) => broken(Code::KL022, "template", why).help(
             "The task that uses it fails. Correct the tag, or put plain text between {% raw %} and {% endraw \
              %}.",
         ),
         Mistake::Repeated { key, first, is_same } => {
             Finding::new(Code::KL003, *span, format!("the key `{key}` appears twice; the last one wins"))
-                .label(if *is_same { "same value again" } else { "this one overrides the other" })
-                .related(*first, "this one is ignored")
+                .label(if *is_same { "repeats the same value" } else { "overrides the earlier value" })
+                .related(*first, "this value is ignored")
                 .severity(if *is_same { Severity::Info } else { Severity::Warning })
                 .effect(if *is_same { Effect::Hygiene } else { Effect::Misbehaves }, None)
-                .help(format!("{program} drops the first value. Keep one of the two, or merge them."))
+                .help(format!("Keep one of the two, or merge them. {program} ignores the first value."))
                 .key(key)
         }
         Mistake::Misspelt { kind, name, meant } => misspelt(*kind, *span, name, meant),
@@ -84,9 +84,11 @@ fn misspelt(kind: NameKind, span: Span, name: &str, meant: &str) -> Finding {
     };
     match kind {
         NameKind::Keyword => finding(Code::KL022, "Ansible has no keyword", "The playbook stops."),
-        NameKind::Field => finding(Code::KL675, "Kustomize has no field", "It refuses the kustomization."),
+        NameKind::Field => {
+            finding(Code::KL675, "Kustomize has no field", "Kustomize rejects the whole file.")
+        }
         NameKind::Variable => finding(Code::KL008, "nothing uses the variable", "Its value has no effect."),
-        NameKind::KeyOfGroup => warning("a group has no key", "Ansible skips all that is below it."),
+        NameKind::KeyOfGroup => warning("a group has no key", "Ansible skips everything under it."),
         NameKind::Group => {
             warning("this inventory has no group", "Ansible refuses it, unless another file has that group.")
         }

@@ -6,9 +6,10 @@ use reading::compose::Problem;
 /// What starts a variable or a placeholder.
 const SIGNS: [char; 4] = ['$', '<', '%', '@'];
 
-const FOR_VARIABLES: &str = "Compose replaces variables only in values, not in names, so no service of the project starts. \
-    Write the names out, or exclude the file if it is a template.";
-const FOR_PLACEHOLDERS: &str = "No service of the project starts until this is fixed. Fill in the names, or exclude the file if it is a template.";
+const FOR_VARIABLES: &str = "Replace the variables with literal names, or exclude the file if it is a template. Compose only \
+     substitutes variables in values, not in names, so no service in the project can start.";
+const FOR_PLACEHOLDERS: &str = "Fill in the names, or exclude the file if it is a template. No service in the project can start until \
+     this is fixed.";
 
 /// One finding for these names and for the references to them. It has a label for each of the `problems` that it replaces.
 pub(super) fn unfilled_names(cx: &WholeRun<'_>, problems: &[Problem]) -> Option<Finding> {

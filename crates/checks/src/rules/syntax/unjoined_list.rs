@@ -5,8 +5,8 @@ use crate::base::finding::Garbled;
 use crate::base::prelude::*;
 use model::DocumentKind;
 
-const MOVE_DATA: &str = "If the node has run like this, its data is in folders with these signs in their \
-                         names: stop it, and move the data first.";
+const MOVE_DATA: &str = "If the node has run like this, its data is in directories with these characters in their names: stop \
+     it, and move the data first.";
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if cx.node.host.is_some() {

@@ -49,7 +49,7 @@ fn lost_options(file: FileId, text: &str) -> Vec<Finding> {
         let message = format!("{who} ignores {lost} in {name}, because the value ends at the first space");
         let finding = Finding::new(Code::KL017, Span::new(file, at..from + value.len()), message)
             .label("not part of the value")
-            .help(format!("Use quotes: {whole}"))
+            .help(format!("Put the value in quotes: {whole}"))
             .key(name);
         Some(finding)
     });

@@ -40,8 +40,8 @@ pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&st
             finding = for_stack(finding, command, name);
         } else if let Some(file) = beside_script(cx, deployment, name) {
             finding = finding.help(format!(
-                "{file} sets {name}, but Compose only reads that file if you start it in the same folder. Move it beside the compose file, or start \
-                 Compose with --env-file."
+                "{file} sets {name}, but Compose only reads that file if you start it in the same folder. \
+                 Move it next to the compose file, or start Compose with --env-file."
             ));
         } else if let Some(near) = in_env().find(|other| is_slip(name, other)) {
             finding = finding.severity(Severity::Warning).help(format!(
@@ -153,7 +153,7 @@ fn hyphens_of(cx: &WholeRun<'_>, deployment: &Deployment, out: &mut Sink) {
             .label(format!("the variable {variable}, or else the text {default}"))
             .related(entry.name.span(), "never used")
             .help(format!(
-                "Names of variables have no hyphens. Write {} in both places.",
+                "Variable names cannot contain hyphens. Write {} in both places.",
                 name.replace('-', "_")
             ))
             .severity(Severity::Warning)

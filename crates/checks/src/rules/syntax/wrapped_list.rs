@@ -62,7 +62,7 @@ fn finding(list: &Property, wrapped: &[Property]) -> Option<Finding> {
     let message =
         format!("{key} ends at the line break, so the entries on the next line are not in the list");
     let mut finding = Finding::new(Code::KL012, first.line, message)
-        .label("read as another setting")
+        .label("read as a separate setting")
         .related_value(list.key.slice(), "this list")
         .help("Join the lines, so that the whole list is on one line, with a comma between its entries.")
         .key(key)

@@ -27,7 +27,8 @@ use crate::source::{FileId, Span, path};
 use crate::text::{Holes as _, fits};
 
 /// What a gap says, before the limit, if the budget ends the search.
-pub(in crate::compose) const TOO_MANY_WAYS: &str = "this file is started in too many ways";
+pub(in crate::compose) const TOO_MANY_WAYS: &str =
+    "this file is used by too many different `docker compose` commands";
 
 impl Finder<'_> {
     /// Replaces the `stacks` by a project for each way to start them.

@@ -136,7 +136,7 @@ fn merge_base(top: &str, branch: &str) -> Result<Option<String>, String> {
     let hint = if is_shallow(top) {
         "this clone is shallow, so run `git fetch --unshallow` first"
     } else {
-        "leave out the dots to compare with its files"
+        "omit the dots to compare with its files"
     };
     Err(format!("`{branch}` and HEAD have no common commit; {hint}"))
 }

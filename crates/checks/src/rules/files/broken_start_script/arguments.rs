@@ -40,9 +40,9 @@ fn before_file(words: &[Text]) -> Option<Finding> {
         ("override", _) => (first.span(), "Put the file first, and each --override after it."),
         _ => return None,
     };
-    let message = format!("Kafka takes `{first}` as the name of its configuration file");
-    let finding = Finding::new(Code::KL017, span, message).label("not an option here");
-    Some(finding.help(format!("Kafka stops with NoSuchFileException. {advice}")))
+    let message = format!("Kafka treats `{first}` as the name of its configuration file");
+    let finding = Finding::new(Code::KL017, span, message).label("read as a file name");
+    Some(finding.help(format!("{advice} Otherwise Kafka fails to start with NoSuchFileException.")))
 }
 
 /// Behind the file, Kafka only accepts `--override key=value`.
@@ -64,7 +64,9 @@ fn behind_file(words: &[Text]) -> Option<Finding> {
         let name = word.as_str().split('=').next()?;
         let message = format!("Kafka does not accept {name} after the name of its configuration file");
         let finding = Finding::at(Code::KL017, word.slice().range(0..name.len()), message);
-        return Some(finding.label("unknown argument").help(format!("Kafka stops at once. {advice}")));
+        return Some(
+            finding.label("unknown argument").help(format!("{advice} Otherwise Kafka exits immediately.")),
+        );
     }
     None
 }

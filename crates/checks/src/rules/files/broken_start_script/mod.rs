@@ -43,26 +43,30 @@ fn background(unit: &ScriptFile) -> Option<Finding> {
         ("simple" | "exec" | "idle", Some(_)) if remains => return None,
         ("simple" | "exec" | "notify" | "idle", Some(at)) => {
             let span = start.slice().range(at + 1..at + " -daemon".len()).span();
-            let message =
-                format!("Kafka ends right after its start, because -daemon does not go with Type={type_of}");
-            Finding::new(Code::KL017, span, message).label("goes into the background").help(
-                "systemd considers the unit finished when the script returns, and stops what is left of it. \
-                 Remove -daemon.",
+            let message = format!(
+                "systemd stops Kafka right after starting it, because -daemon is incompatible with \
+                     Type={type_of}"
+            );
+            Finding::new(Code::KL017, span, message).label("starts Kafka in the background").help(
+                "Remove -daemon. When the start script returns, systemd considers the unit finished and \
+                 stops its remaining processes.",
             )
         }
         ("forking", None)
             if !command.trim_end_matches(['"', '\'', ' ']).ends_with('&') && !command.contains(" & ") =>
         {
             let span = start.slice().span();
-            let message = "systemd stops Kafka after a while, because Type=forking needs a command that goes into the background";
+            let message = "systemd times out and stops Kafka, because Type=forking needs a command that runs in the \
+                 background";
             Finding::new(Code::KL017, span, message).label("stays in the foreground").help(
-                "systemd waits for the command to return, and ends it after 90 seconds (\"start operation timed out\"). Write Type=simple.",
+                "Use Type=simple. With Type=forking, systemd waits for the command to return, and kills it \
+                 after 90 seconds (\"start operation timed out\").",
             )
         }
         _ => return None,
     };
     Some(match kind {
-        Some(kind) => finding.related(kind.slice().span(), "the type"),
+        Some(kind) => finding.related(kind.slice().span(), "the service type"),
         None => finding,
     })
 }
@@ -78,25 +82,29 @@ fn without_zookeeper(cx: &Context<'_>, unit: &ScriptFile) -> Option<Finding> {
     if !(node.is_broker() || node.is_controller()) || is_migrating || is_here() {
         return None;
     }
-    let message = format!("the unit of {} needs ZooKeeper, but the node does not use it", node.title());
+    let message = format!(
+        "the systemd unit of {} requires ZooKeeper, but the node does not use ZooKeeper",
+        node.title()
+    );
     let finding = Finding::new(Code::KL017, value.slice().span(), message)
-            .label("without this unit, Kafka does not start")
-            .help(format!(
-                "Where ZooKeeper is not installed, systemd stops with \"Unit zookeeper.service not found\". Remove it from {key}= and After=."
-            ));
+        .label("Kafka cannot start without this unit")
+        .help(format!(
+            "Remove the ZooKeeper unit from {key}= and After=. On hosts without ZooKeeper, systemd \
+                 fails with \"Unit zookeeper.service not found\"."
+        ));
     Some(finding)
 }
 
 /// A container that empties a lasting disk before it starts Kafka.
 fn erases_data(cx: &Context<'_>, node: &Node) -> Option<Finding> {
     let erasure = Handling::of(cx.model, node.at).erasure_at_start.as_ref()?;
-    let message = format!("each start of {node} deletes its data in {}", erasure.dir);
+    let message = format!("{node} deletes its data in {} every time it starts", erasure.dir);
     let finding = Finding::new(Code::KL017, erasure.place, message)
         .label("empties the data directory")
         .help(
-            "Kafka keeps its messages and metadata there, and what no other node has is lost. Remove this command. \
-             If the start also runs kafka-storage format, give that --ignore-formatted and the cluster.id from \
-             the node's meta.properties.",
+            "Remove this command: it deletes the node's messages and metadata, so anything that is not \
+             replicated to another node is lost. If kafka-storage format also runs at startup, pass it \
+             --ignore-formatted and the cluster.id from the node's meta.properties.",
         )
         .effect(Effect::DataAtRisk, None);
     Some(finding)
@@ -119,10 +127,10 @@ fn ends_at_once(cx: &Context<'_>, node: &Node) -> Option<Finding> {
         None => return None,
     };
     let message =
-        format!("the container of {node} ends at once, because {cause} starts Kafka in the background");
+        format!("the container of {node} exits immediately, because {cause} starts Kafka in the background");
     let finding = Finding::new(Code::KL017, place, message)
         .label("returns immediately")
-        .help(format!("A container runs as long as its command. {advice}"))
+        .help(format!("{advice} A container stops as soon as its command returns."))
         .effect(Effect::RefusesStart, None);
     Some(finding)
 }

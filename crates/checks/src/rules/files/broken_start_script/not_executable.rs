@@ -78,7 +78,8 @@ fn mounted(
     let name = without_mode(cx, at, file, word)?;
     let message = format!("{process} cannot run {word}, because {name} is not executable");
     let help = format!(
-        "A mounted file has the same permissions as on the host. Run `chmod +x {}` and commit the change.",
+        "A mounted file keeps the permissions that it has on the host. Run `chmod +x {}` and commit the \
+         change.",
         path_argument(name)
     );
     Some(Finding::at(Code::KL017, word.slice(), message).label("permission denied").help(help))
@@ -92,9 +93,12 @@ fn copied(cx: &WholeRun<'_>, who: &str, at: ProcessRef, built: &Built) -> Option
         .filter(|call| call.is_copied && !has_mode(&call.path))
         .find_map(|script| Some((without_mode(cx, at, script.file, &script.word)?, script)))?;
     let message = format!("{who} cannot run {}, because {name} is not executable", script.word);
-    let finding = Finding::at(Code::KL017, script.word.slice(), message)
-        .label("permission denied")
-        .help(format!("A copied file keeps its mode, unless the image is built on Windows. Run `chmod +x {}` and commit the change.", path_argument(name)));
+    let finding =
+        Finding::at(Code::KL017, script.word.slice(), message).label("permission denied").help(format!(
+            "A file that is copied into an image keeps its permissions, unless the image is built on \
+             Windows. Run `chmod +x {}` and commit the change.",
+            path_argument(name)
+        ));
     // If no script is executable, the files may come from Windows or from an archive.
     let has_modes = cx.model.scripts.iter().any(|script| script.is_executable);
     Some(finding.severity(if has_modes { Severity::Warning } else { Severity::Info }))

@@ -39,9 +39,13 @@ fn emptied(edit: &Edit) -> Option<Finding> {
         return None;
     }
 
-    let message = format!("this command empties {}, because it writes to the file that it reads", edit.file);
+    let message = format!(
+        "this command empties {}, because it redirects its output to the file that it reads",
+        edit.file
+    );
     let finding = Finding::new(Code::KL017, edit.file.place(), message).label("emptied before it is read");
-    Some(finding.help("All settings in the file are lost. Write to another file, and then move that one over it with mv.").effect(Effect::RefusesStart, None))
+    Some(finding.help("Write to a temporary file, and then replace the original with mv. Otherwise all settings in the \
+         file are lost.").effect(Effect::RefusesStart, None))
 }
 
 fn in_unit(command: &Command) -> Option<Finding> {
@@ -49,19 +53,19 @@ fn in_unit(command: &Command) -> Option<Finding> {
     command.words.iter().find(|word| word.text.as_str().contains("kafka"))?;
     let (what, advice) = match sign.as_str() {
         "$(" | "`" => (
-            "run the command inside this one",
-            "Write its result here, or set it in an EnvironmentFile= and use ${NAME}.",
+            "support command substitution",
+            "Write the command's output here, or set it in an EnvironmentFile= and use ${NAME}.",
         ),
-        "&" => ("understand &", "Remove it, and use Type=simple."),
+        "&" => ("support `&`", "Remove it, and use Type=simple."),
         "&&" | "||" | "|" | "<" => {
-            ("understand this sign", "Let a shell run the whole line: /bin/sh -c '…'.")
+            ("support this shell operator", "Run the whole line in a shell: /bin/sh -c '…'.")
         }
         _ => (
             "redirect this output",
             "Replace the redirection with the setting StandardOutput=append:/path/to/file.",
         ),
     };
-    let message = format!("systemd does not {what}, because no shell reads the commands of a unit");
+    let message = format!("systemd does not {what}, because it runs commands without a shell");
     let finding = Finding::at(Code::KL017, sign.slice(), message).label("only a shell understands this");
-    Some(finding.help(format!("The program gets wrong arguments. {advice}")))
+    Some(finding.help(format!("{advice} Otherwise the command gets the wrong arguments.")))
 }

@@ -7,7 +7,7 @@ mod services;
 use crate::base::prelude::*;
 use model::inferred::Inferred;
 
-const LIMITS: &str = "Only the literal values of this file were compared.";
+const LIMITS: &str = "This file could not be fully evaluated, so only its literal values were compared.";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for excerpts in Inferred::of(cx.model).excerpts.chunk_by(|a, b| a.node.anchor.file == b.node.anchor.file)

@@ -24,8 +24,10 @@ fn same_listener(excerpt: &Excerpt) -> Option<Finding> {
     let finding = Finding::at(Code::KL216, setting.place(), message)
         .label("the inter-broker listener")
         .related_value(name, "the controller listener")
-        .help("Kafka refuses to start if brokers talk to each other on the controller listener.")
-        .advise("Name another listener here, on which the brokers can reach each other.");
+        .help("Kafka fails to start unless these are two different listeners.")
+        .advise(
+            "Set the inter-broker listener to another listener on which the brokers can reach each other.",
+        );
     Some(finding.keys([setting.key(), controllers.key()]))
 }
 
@@ -54,11 +56,11 @@ fn other_port(Excerpt { node, may_forward, .. }: &Excerpt) -> Option<Finding> {
     }
 
     let port = candidates.first()?.address.port;
-    let message = format!("{} has port {port}, but the controller listener is on {own}", setting.key());
+    let message = format!("{} has port {port}, but the controller listener is on port {own}", setting.key());
     let finding = Finding::at(Code::KL117, port, message)
         .label("no controller listens here")
         .related_value(listener.entry, "the controller listener")
-        .help("Unless something forwards this port, the nodes do not find the controller.")
+        .help("Unless something forwards this port, the nodes cannot reach the controller.")
         .advise("Use the same port in both places.");
     Some(finding.keys([setting.key(), "listeners"]))
 }
@@ -71,14 +73,12 @@ fn fixed_id(Excerpt { node, is_shared, .. }: &Excerpt) -> Option<Finding> {
         return None;
     }
 
-    let message = format!("node id {id} is used by every host that gets {node}");
+    let message = format!("node id {id} is used by every host that {node} is deployed to");
     let finding = Finding::at(Code::KL101, setting.place(), message)
         .label("the same on each host")
         .related_value(quorum.place(), "several voters")
-        .help("Two nodes with the same id cannot both join.")
-        .advise(
-            "Unless this file is for one host only, fill in the id that the voter list has for each host.",
-        );
+        .help("Two nodes with the same id cannot both join the cluster.")
+        .advise("Unless this file is for one host only, give each host its own id from the voter list.");
     Some(finding.key(setting.key()))
 }
 
@@ -88,12 +88,15 @@ fn voter_twice(node: &Node) -> Option<Finding> {
     let (first, second) =
         voters.iter().find_map(|voter| Some((seen.insert(voter.id?, voter.entry)?, voter)))?;
 
-    let finding =
-        Finding::at(Code::KL112, second.entry, format!("the voter list has the id {} twice", second.id?))
-            .label("the same id again")
-            .related_value(first, "first time")
-            .help("Only one of these controllers can be a voter.")
-            .advise("List each controller once, with its own node id.");
+    let finding = Finding::at(
+        Code::KL112,
+        second.entry,
+        format!("node id {} appears twice in the voter list", second.id?),
+    )
+    .label("the same id again")
+    .related_value(first, "first listed here")
+    .help("Only one of these controllers can be a voter.")
+    .advise("List each controller once, with its own node id.");
     Some(finding.key(setting.key()))
 }
 
@@ -105,13 +108,13 @@ fn sizes(node: &Node) -> Option<Finding> {
     let limit = node.settings.get(MAX_MESSAGE_BYTES).or(node.settings.get(MESSAGE_MAX_BYTES))?;
     let accepted: i64 = limit.value.number().filter(|accepted| *accepted < sent)?;
 
-    let message = format!("{MAX_REQUEST_SIZE}={sent} is above {}={accepted}", limit.key());
+    let message = format!("{MAX_REQUEST_SIZE}={sent} is larger than {}={accepted}", limit.key());
     let finding = Finding::at(Code::KL401, request.place(), message)
         .label("the higher limit")
         .related_value(limit.place(), "the lower limit")
-        .help("A broker rejects messages above its limit (RecordTooLargeException).")
+        .help("A broker rejects messages that exceed its limit (RecordTooLargeException).")
         .advise(format!(
-            "Use one size for {MESSAGE_MAX_BYTES} on brokers, {MAX_MESSAGE_BYTES} on topics and \
+            "Use the same size for {MESSAGE_MAX_BYTES} on brokers, {MAX_MESSAGE_BYTES} on topics and \
              {MAX_REQUEST_SIZE} on producers."
         ));
     Some(finding.keys([MAX_REQUEST_SIZE, MESSAGE_MAX_BYTES]))

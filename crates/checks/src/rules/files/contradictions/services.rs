@@ -38,8 +38,8 @@ fn named_voters(node: &Node) -> BTreeSet<&str> {
 
 fn same_id(node: &Node, other: &Node) -> Option<Finding> {
     let id = node.id().filter(|id| other.id() == Some(*id))?;
-    let message = format!("node id {id} is used by two services of one cluster");
-    let help = "Two nodes with the same id cannot both join. Give each node its own id.";
+    let message = format!("node id {id} is used by two services in the same cluster");
+    let help = "Give each node its own id. Two nodes with the same id cannot both join the cluster.";
     Some(at_both(Code::KL101, "node.id", [node, other], message)?.help(help))
 }
 
@@ -47,8 +47,9 @@ fn other_voters(node: &Node, other: &Node) -> Option<Finding> {
     if node.voter_ids()? == other.voter_ids()? {
         return None;
     }
-    let message = "two services of one cluster list different voters".to_owned();
-    let help = "The nodes disagree on who elects the leader. Give every node the same list.";
+    let message = "two services in the same cluster have different voter lists".to_owned();
+    let help = "Give every node the same voter list. Otherwise the nodes disagree about which controllers elect \
+         the leader.";
     Some(
         at_both(Code::KL116, "controller.quorum.voters", [node, other], message)?
             .help(help)
@@ -60,8 +61,8 @@ fn other_cluster_id(node: &Node, other: &Node) -> Option<Finding> {
     if node.lookup("cluster.id").known()? == other.lookup("cluster.id").known()? {
         return None;
     }
-    let message = "two services of one cluster have different cluster ids".to_owned();
-    let help = "The other nodes reject a node with a different cluster id. Give every node the same id.";
+    let message = "two services in the same cluster have different cluster ids".to_owned();
+    let help = "Give every node the same cluster id. A node with a different one is rejected by the others.";
     Some(at_both(Code::KL130, "cluster.id", [node, other], message)?.help(help).precaution(OTHER_CLUSTER_ID))
 }
 
@@ -71,13 +72,14 @@ fn other_limit(node: &Node, other: &Node) -> Option<Finding> {
     if own == others || !node.is_broker() || !other.is_broker() {
         return None;
     }
-    let message = format!("brokers accept messages of different sizes: {} and {}", size(own), size(others));
-    let help =
-        "Whether a large message is accepted depends on the leader. Give every broker the higher limit.";
+    let message =
+        format!("the brokers have different message size limits: {} and {}", size(own), size(others));
+    let help = "Give every broker the higher limit. Otherwise a large message is accepted or rejected depending on \
+         which broker leads the partition.";
     Some(at_both(Code::KL401, MESSAGE_MAX_BYTES, [node, other], message)?.help(help))
 }
 
 fn at_both(code: Code, key: &str, [node, other]: [&Node; 2], message: String) -> Option<Finding> {
     let finding = Finding::at(code, node.settings.get(key)?.place(), message).label("in this service");
-    Some(finding.related_value(other.settings.get(key)?.place(), "in the other one").key(key))
+    Some(finding.related_value(other.settings.get(key)?.place(), "in the other service").key(key))
 }

@@ -97,7 +97,7 @@ fn reference(cx: &WholeRun<'_>, deployment: &Deployment, span: Span, path: &str,
     let message = format!("the {what} {path} does not exist");
     let advice = match &absent.seen_from {
         Some((_, right)) if absent.sample.is_none() => {
-            format!("Paths count from the folder of the compose file. Did you mean {right}?")
+            format!("Paths are relative to the folder of the compose file. Did you mean {right}?")
         }
         _ => advice(&absent, path, env_file),
     };
@@ -174,18 +174,19 @@ fn mounts<'m>(
         let then = match (&absent.sample, absent.ignored) {
             (Some(sample), _) => {
                 format!(
-                    "Before the first start, copy {} to {source} and fill it in.",
+                    "Before you start the project, copy {} to {source} and fill it in.",
                     path::file_name(sample)
                 )
             }
             (None, _) if absent.elsewhere.is_some() => {
                 format!(
-                    "There is such a file at {}. Mount that one, if it is the right one.",
+                    "There is a file with this name at {}. If that is the right file, mount it instead.",
                     absent.elsewhere.as_deref().unwrap_or_default()
                 )
             }
             (None, true) => {
-                "A .gitignore keeps it out of the repository, so create it before the first start.".to_owned()
+                "A .gitignore keeps it out of the repository, so create it before you start the project."
+                    .to_owned()
             }
             (None, false) => "Add the file, or remove the mount.".to_owned(),
         };
@@ -201,7 +202,8 @@ fn mounts<'m>(
             "Docker cannot create the container: `bind source path does not exist`.".to_owned()
         } else {
             format!(
-                "Docker creates an empty folder instead, on the host and at {target}, and programs that read the file fail."
+                "Docker creates an empty directory instead, on the host and at {target}, so anything that \
+                 reads the file fails."
             )
         };
         let severity = match is_config {

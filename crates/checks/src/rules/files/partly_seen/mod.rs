@@ -15,11 +15,12 @@ use reading::compose::{Problem, Unseen, WindowsPath};
 use reading::container::{Gap, UNFILLED_TEMPLATE};
 use reading::source::ReadError;
 
-const NO_IMAGE: &str = "`image` is missing, and the defaults depend on it";
-const OWN_FILE: &str = "To check it, name the file, or a finished copy of it, on the command line.";
-const FOLDER_ABOVE: &str = "To check it, run kraftlint on a folder that has both files.";
-const ONE_START: &str = "To check one way at a time, name its compose files with -f.";
-const LINKED_FILE: &str = "To check it, also give kraftlint the folder that the link leads to.";
+const NO_IMAGE: &str = "`image` is missing, and the defaults depend on the image";
+const OWN_FILE: &str =
+    "To check the file, pass it (or a copy with all values filled in) on the command line.";
+const FOLDER_ABOVE: &str = "To check it, run kraftlint on a folder that contains both files.";
+const ONE_START: &str = "To check one combination of compose files at a time, pass them with -f.";
+const LINKED_FILE: &str = "To check the file, also pass the folder that the link points to.";
 
 /// A node, its cluster, and the place to report.
 type Place<'m> = (ClusterRef, &'m Node, Span);
@@ -81,7 +82,7 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
             let why =
                 if gap.span == node.anchor && supply::lacks_image(cx, node) { NO_IMAGE } else { &gap.why };
             let exact =
-                placeholder(cx, node, gap).map(|text| format!("this line has the placeholder `{text}`"));
+                placeholder(cx, node, gap).map(|text| format!("this line contains the placeholder `{text}`"));
             let (name, supply) = (mention(cx.model.workload_name(node)), supply::settings(cx, node));
             let message = match supply::missing_mount(cx, node).filter(|_| supply == supply::MISSING_FILE) {
                 Some((missing, _)) => format!("{missing}, so some settings of {name} are not known"),
@@ -156,7 +157,8 @@ fn in_other_file(cx: &WholeRun<'_>, problem: &Problem) -> Option<Finding> {
         Problem::NotSeen(gap) => (gap.span, format!("not checked: {}", gap.why)),
         Problem::Unreadable { path, reason: ReadError::Outside, .. } => {
             let message =
-                "this file was not read: it is a link to a place outside the folder being checked".to_owned();
+                "this file was not read: it is a symbolic link that points outside the folder being checked"
+                    .to_owned();
             return Some(skipped(Span::new(cx.sources.find(path)?, 0..0), message, LINKED_FILE));
         }
         Problem::Unreadable { path, reason: reason @ ReadError::NotRegular, .. } => (
@@ -170,7 +172,8 @@ fn in_other_file(cx: &WholeRun<'_>, problem: &Problem) -> Option<Finding> {
 
 /// A gap, and how to close it.
 pub(crate) fn skipped(span: Span, message: String, supply: impl Into<Supply>) -> Finding {
-    let gap = Finding::new(Code::KL903, span, message).label("not seen").help("Some checks were skipped.");
+    let gap =
+        Finding::new(Code::KL903, span, message).label("not fully checked").help("Some checks were skipped.");
     gap.closed_by(supply.into())
 }
 
@@ -179,7 +182,7 @@ fn unknown_image(cx: &Context<'_>, nodes: &[Place<'_>]) -> Option<Finding> {
     let (_, first, _) = nodes.first()?;
     let read_as = match image_facts(first).name() {
         Some(style) => format!("it works like the {style} image"),
-        None => "it turns KAFKA_* variables into settings in the usual way".to_owned(),
+        None => "it converts KAFKA_* variables to Kafka settings in the usual way".to_owned(),
     };
     let name = match cx.process_of(first).is_some_and(|process| process.build.is_some()) {
         true => " (built from a Dockerfile)".to_owned(),
@@ -207,7 +210,7 @@ fn of_nodes(cx: &Context<'_>, nodes: &[Place<'_>], message: impl Fn(String) -> S
     };
     let mut finding = skipped(*place, message(names), supply::settings(cx, first)).node(first);
     for (_, node, place) in rest {
-        finding = finding.related(*place, "here too").node(node);
+        finding = finding.related(*place, "also here").node(node);
     }
     let is_one = rest.iter().all(|(c, ..)| c == cluster);
     Some(if is_one { finding.cluster(*cluster) } else { finding })

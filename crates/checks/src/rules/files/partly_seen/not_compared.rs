@@ -39,22 +39,24 @@ fn why_not(cx: &OneState<'_>, member: Member<'_>) -> Option<Reason> {
 fn finding(reason: Reason, nodes: &[&Node], output: Span) -> Finding {
     let (why, help) = match reason {
         Reason::Missing => (
-            "the saved state does not have them",
-            "kafka-configs leaves out a broker that is down. Save its output again while all brokers run, with --all and without --entity-name.",
+            "they are missing from the saved state",
+            "Save the output of kafka-configs again while all brokers are up, with --all and without \
+             --entity-name. It omits brokers that are down.",
         ),
         Reason::Controller => (
-            "brokers do not list those of a controller",
-            "From Kafka 3.7 on, kafka-configs shows them with --bootstrap-controller and --entity-name.",
+            "brokers do not report a controller's settings",
+            "Since Kafka 3.7, kafka-configs shows them with --bootstrap-controller and --entity-name.",
         ),
         Reason::NotRecognised => (
             "no broker in the saved state clearly matches",
-            "A node is recognised by its advertised listeners, or by an id that no other node has. Supply these values, and save the state while all brokers run.",
+            "A node is recognised by its advertised listeners, or by an id that no other node has. Supply \
+             these values, and save the state while all brokers are up.",
         ),
     };
 
     let names = join_all(&Vec::from_iter(nodes.iter().map(ToString::to_string)));
     let message = format!("the settings of {names} were not compared: {why}");
-    let finding = Finding::new(Code::KL903, output, message).label("only other nodes are here").help(help);
+    let finding = Finding::new(Code::KL903, output, message).label("only describes other nodes").help(help);
     let finding = finding.key("state");
 
     // Without nodes, it is a gap in the whole run, which makes a plan uncertain.

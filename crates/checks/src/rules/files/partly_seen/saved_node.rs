@@ -6,14 +6,17 @@ use model::finished::{Difference, Finished};
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for Difference { node, key, written, saved } in &Finished::of(cx.model).differences {
         let Some(node) = cx.model.node(*node) else { continue };
-        let finding =
-            Finding::new(Code::KL903, *written, format!("{key} of {node} differs from its saved file"))
-                .label("not what the node had")
-                .related(*saved, "saved from the running node")
-                .severity(Severity::Warning)
-                .help("If you have changed the setting, change it in the saved file, too.")
-                .advise("If something else changes it before Kafka starts, ignore this finding.")
-                .key(*key);
+        let finding = Finding::new(
+            Code::KL903,
+            *written,
+            format!("{key} of {node} differs from the file saved from the running node"),
+        )
+        .label("differs from the saved value")
+        .related(*saved, "saved from the running node")
+        .severity(Severity::Warning)
+        .help("If you have changed the setting, change it in the saved file, too.")
+        .advise("If something else changes it before Kafka starts, ignore this finding.")
+        .key(*key);
         out.push(cx.about(node, finding));
     }
 }

@@ -20,7 +20,7 @@ fn overlooked(cx: &Context<'_>, Overlooked { place, obstacle, process, .. }: &Ov
     let (why, advice) = match obstacle {
         Obstacle::SetAside(what) => {
             let message =
-                format!("this file has a Kafka node that was not checked, because it looks like {what}");
+                format!("the Kafka node in this file was not checked, because the file looks like {what}");
             return unused_file(*place, message);
         }
         Obstacle::UnknownBase => return overlay_without_base(*place, container),
@@ -35,9 +35,9 @@ fn overlooked(cx: &Context<'_>, Overlooked { place, obstacle, process, .. }: &Ov
     };
 
     let owner = container.map_or("this file".to_owned(), ToString::to_string);
-    let message = format!("{owner} has settings of a Kafka node that were not checked, because {why}");
+    let message = format!("{owner} has Kafka node settings that were not checked, because {why}");
     let finding = Finding::new(Code::KL903, *place, message)
-        .label("not counted as a node")
+        .label("not treated as a node")
         .closed_by(supply::at(cx, *place, advice));
     match container {
         Some(_) => finding.key("image"),
@@ -46,12 +46,13 @@ fn overlooked(cx: &Context<'_>, Overlooked { place, obstacle, process, .. }: &Ov
 }
 
 fn overlay_without_base(place: Span, service: Option<&Process>) -> Finding {
-    let message = "this overlay was not checked, because kraftlint cannot tell which compose file it changes";
+    let message =
+        "this override file was not checked, because kraftlint cannot tell which compose file it overrides";
     let finding = Finding::new(Code::KL903, place, message)
-        .label("a node has this name")
+        .label("same name as a Kafka node")
         .help(
-            "Name its base and this file with -f, or list both in a [[project]] in kraftlint.toml. If nothing uses it, leave \
-             it out with --exclude.",
+            "Pass the base compose file and this file with -f, or list both in a [[project]] in \
+             kraftlint.toml. If this file is unused, skip it with --exclude.",
         )
         .needs(ProgramOption::Exclude);
 
@@ -63,7 +64,7 @@ fn overlay_without_base(place: Span, service: Option<&Process>) -> Finding {
 
 /// It does not fail `--strict`, which never asks for the cluster id.
 fn windows_script(place: Span) -> Finding {
-    let message = "this format command was not read, because kraftlint does not read scripts for Windows";
+    let message = "this format command was not checked, because kraftlint does not read Windows scripts";
     Finding::new(Code::KL903, place, message)
         .label("its cluster id was not compared")
         .help("Make sure that all nodes of the cluster are formatted with the same cluster id.")
@@ -88,10 +89,17 @@ fn check_files(cx: &WholeRun<'_>) -> Vec<Finding> {
         if *by_setup.entry(setup).or_insert_with(|| cx.nodes_near(file.place.file).any(lacks_voter)) {
             out.push(finding(
                 file,
-                format!("not checked, although a voter has no node: this file is {}", file.what),
+                format!(
+                    "this file was not checked because it is {}, but it may define a voter that is missing \
+                     from the cluster",
+                    file.what
+                ),
             ));
         } else if file.is_guess {
-            out.push(finding(file, format!("not checked: this file looks like {}", file.what)));
+            out.push(finding(
+                file,
+                format!("this file was not checked, because it looks like {}", file.what),
+            ));
         }
     }
     out
@@ -112,8 +120,8 @@ fn finding(file: &SetAside, message: String) -> Finding {
 
 fn unused_file(place: Span, message: String) -> Finding {
     Finding::new(Code::KL903, place, message)
-        .label("not counted as a node")
-        .help("If a node runs with this file, add the file to the command line. If not, leave it out with --exclude.")
+        .label("not treated as a node")
+        .help("If a node uses this file, pass the file on the command line. If not, skip it with --exclude.")
         .needs(ProgramOption::File)
         .needs(ProgramOption::Exclude)
 }

@@ -18,7 +18,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         1 => "loop.index".to_owned(),
         _ => format!("loop.index0 + {first_node}"),
     };
-    let message = format!("{node} counts the node ids from {first_node}, but the voters from {first_voter}");
+    let message =
+        format!("{node} numbers the node ids from {first_node}, but the voter ids from {first_voter}");
     let finding = Finding::new(Code::KL114, place, message)
         // No play is known to use the template.
         .severity(Severity::Warning)

@@ -25,7 +25,7 @@ fn on_network(cx: &OneNode<'_>, network: &Network) -> Option<Finding> {
         .severity(Severity::Warning)
         .label(format!("not in {first}"))
         .related_text(first, "the subnet")
-        .help("Docker does not start a container with such an address.")
+        .help("Docker refuses to start the container.")
         .advise(format!("Choose a subnet that contains {own}, or replace this address wherever it is used."));
     Some(finding.key("ipv4_address"))
 }

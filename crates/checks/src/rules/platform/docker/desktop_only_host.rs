@@ -56,9 +56,9 @@ fn in_workflow(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
         return None;
     }
     let message =
-        format!("{node} sends the steps of this job to {HOST}, a name that does not exist on Linux");
+        format!("{node} advertises {HOST} to the steps of this job, but that name does not exist on Linux");
     let finding = Finding::at(Code::KL248, listener.host, message)
-            .label("only Docker Desktop knows it")
+            .label("only resolves with Docker Desktop")
             .help("The runner is a Linux machine, so clients connect once and then find no broker. Advertise localhost and the published port.")
             .severity(Severity::Warning)
             .key("advertised.listeners")
@@ -86,19 +86,19 @@ fn on_loopback(cx: &Context<'_>, node: &Node, value: &Text, host: &str, port: u1
     let all: Vec<&Port> = published.collect();
     let [entry] = all.as_slice() else { return None };
     entry.host_ip.as_deref().filter(|ip| address::is_loopback(ip))?;
-    let message = format!("on Linux, containers do not reach port {port} of {node} through {host}");
+    let message = format!("on Linux, containers cannot reach port {port} of {node} through {host}");
     let finding = Finding::at(Code::KL248, entry.text.slice(), message)
-                .summary(format!("{node} only publishes port {port} on the loopback address"))
-                .label("only published on the loopback address")
-                .related_text(value, "a container connects to it here")
-                .help(format!(
-                    "There, the name leads to the address of a Docker network, not to 127.0.0.1. Publish the port without an address: \
-                     \"{port}:{}\".",
-                    entry.target.start
-                ))
-                .severity(Severity::Warning)
-                .key("ports")
-                .node(node);
+        .summary(format!("{node} only publishes port {port} on the loopback address"))
+        .label("only published on the loopback address")
+        .related_text(value, "a container connects to it here")
+        .help(format!(
+            "On Linux, the name resolves to the address of a Docker network, not to 127.0.0.1. \
+                     Publish the port without an address: \"{port}:{}\".",
+            entry.target.start
+        ))
+        .severity(Severity::Warning)
+        .key("ports")
+        .node(node);
     Some(finding)
 }
 
@@ -118,7 +118,7 @@ fn judge(cx: &OneCluster<'_>, name: &str, at: ProcessRef, value: &Text) -> Optio
     };
     let message = format!("{} connects to {HOST}, a name that does not exist on Linux", mention(name));
     let mut finding = Finding::at(Code::KL248, value.slice().range(start..start + HOST.len()), message)
-        .label("only Docker Desktop knows it")
+        .label("only resolves with Docker Desktop")
         .help(format!("If Kafka runs in {place}, use {}. Otherwise add {entry}.", cx.wording(at).own_name))
         .key("extra_hosts");
     match cx.model.node_of(at) {

@@ -40,7 +40,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         )
     };
     let message = format!(
-        "{node} looks for its controller at {name}, a name that Docker's default network does not know"
+        "{node} looks for its controller at {name}, which does not resolve on Docker's default network"
     );
     let finding = Finding::at(Code::KL249, voter.address.host, message)
         .label("containers cannot resolve this host")
@@ -71,7 +71,7 @@ pub(crate) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
             continue;
         }
         let message = format!(
-            "{} looks for Kafka at {name}, a name that Docker's default network does not know",
+            "{} looks for Kafka at {name}, which does not resolve on Docker's default network",
             caller_of(connection)
         );
         let finding = Finding::at(Code::KL249, connection.asked, message)

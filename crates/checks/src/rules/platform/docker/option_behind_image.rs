@@ -9,10 +9,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     {
         let option = process.command.as_ref().and_then(|command| late_option(&command.words));
         let Some((option, image)) = option.zip(process.image.as_ref()) else { continue };
-        let message =
-            format!("Docker does not read {option} and what follows, because it comes after the image");
+        let message = format!(
+            "Docker ignores {option} and the options after it, because they come after the image name"
+        );
         let finding = Finding::at(Code::KL639, option.slice(), message)
-            .label("taken as the container's command")
+            .label("treated as the container's command")
             .related_text(image, "the image");
         out.push(finding.help("The container gets none of these variables and ports. Move the image after the last option.").key(process.name.as_str()));
     }

@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             if !is_ours || is_compose || !target.ends_with(end) {
                 continue;
             }
-            let message = format!("{process} gets an empty folder at {target}, not the file {file}");
+            let message = format!("{process} gets an empty directory at {target}, not the file {file}");
             let finding = Finding::at(Code::KL617, name.slice(), message)
                 .label("without a slash, this is the name of a volume")
                 .help(format!("Docker creates a volume with this name. Write -v \"$(pwd)/{file}:{target}\"."))

@@ -19,7 +19,7 @@ fn finding(BadValue { title, value, fault, .. }: &BadValue) -> Finding {
         Fault::LongPortName(longest) => (
             format!("the port name {value} has more than {longest} characters"),
             "too long",
-            "Shorten it, also in the probes and Services that use it.",
+            "Shorten it, and update the probes and Services that use it.",
         ),
         Fault::InvalidPortName => (
             format!("{value} is not a valid port name"),
@@ -27,36 +27,36 @@ fn finding(BadValue { title, value, fault, .. }: &BadValue) -> Finding {
             "Use up to 15 lower-case letters, with single hyphens between words.",
         ),
         Fault::RepeatedPortName => {
-            (format!("two ports are named {value}"), "second time", "Give each port its own name.")
+            (format!("two ports are named {value}"), "duplicate name", "Give each port its own name.")
         }
         Fault::UnnamedPort => (
-            format!("it has several ports, and {value} has no name"),
-            "needs a name",
+            format!("it has several ports, so port {value} needs a name"),
+            "has no name",
             "Give each port a name.",
         ),
         Fault::Headless => (
             format!("the type {value} cannot have `clusterIP: None`"),
             "needs a cluster IP",
-            "Remove the type, and add a second Service for clients outside.",
+            "Remove the type, and add a second Service for external clients.",
         ),
         Fault::MissingVolume => (
-            format!("it mounts {value}, but has no volume of that name"),
+            format!("it mounts {value}, but has no volume with that name"),
             "no such volume",
             "Use the name of one of its volumes or claim templates, or add the volume.",
         ),
         Fault::InvalidSize => (
             format!("{value} is not a valid size"),
             "unknown unit",
-            "Write Mi, Gi or Ti right after the number.",
+            "Write Mi, Gi or Ti directly after the number.",
         ),
         Fault::UnknownFieldPath => (
-            format!("a variable cannot come from the field {value}"),
+            format!("the field {value} cannot be used for an environment variable"),
             "not supported",
             "The pod's name is metadata.name, and its number is metadata.labels['apps.kubernetes.io/pod-index'].",
         ),
     };
 
-    Finding::at(Code::KL675, value.slice(), format!("Kubernetes refuses the {title}: {what}"))
+    Finding::at(Code::KL675, value.slice(), format!("Kubernetes rejects the {title}: {what}"))
         .label(label)
         .help(format!("{advice} Check the other fields with `kubectl apply --dry-run=server`."))
         .key(format!("{title} {value}"))

@@ -23,18 +23,19 @@ pub(super) fn typo(place: Span, path: &str, meant: &str) -> Finding {
     Finding::new(Code::KL670, place, format!("the chart has no value `{path}`; did you mean `{meant}`?"))
         .label("has no effect")
         .help(format!(
-            "Helm silently ignores values that the chart does not use. Rename it to {meant}; `helm show values` lists the chart's keys. If the \
-             cluster has data, first check what the value would change."
+            "Rename it to {meant}; `helm show values` lists the chart's keys. Helm silently ignores values \
+             that the chart does not use. If the cluster already has data, check what will change once the \
+             value takes effect."
         ))
 }
 
 /// The `key` at the end of `path` is written as after `--set`.
 pub(super) fn dotted(place: Span, path: &str, key: &str) -> Finding {
     Finding::new(Code::KL670, place, format!("the chart ignores `{path}`, because it is written with dots"))
-        .label("Helm takes this as one key")
+        .label("Helm reads this as one key")
         .help(format!(
-            "Helm only splits a key at its dots after --set. Nest the keys, as in `{}`. If the cluster has data, \
-             first check what the value would change.",
+            "Nest the keys, as in `{}`. Dotted keys only work with --set, not in a values file. If the \
+             cluster already has data, check what will change once the value takes effect.",
             nested(key)
         ))
 }
@@ -52,8 +53,10 @@ fn nested(key: &str) -> String {
 fn left_out(dependencies: &[Text]) -> Option<Finding> {
     let names = join_names(&Vec::from_iter(dependencies.iter().map(Text::as_str)));
     let message = format!("this chart was rendered without {names}, which its Kafka templates do not need");
-    let finding = Finding::new(Code::KL903, dependencies.first()?.span(), message)
-        .label("not in charts/")
-        .help("kraftlint downloads nothing. To check all of the chart, run `helm dependency build` first.");
+    let finding =
+        Finding::new(Code::KL903, dependencies.first()?.span(), message).label("not in charts/").help(
+            "kraftlint does not download dependencies. To check the whole chart, run `helm dependency \
+             build` first.",
+        );
     Some(finding.key("dependencies").tolerated())
 }

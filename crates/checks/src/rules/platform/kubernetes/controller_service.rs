@@ -66,17 +66,19 @@ fn finding(node: &Node, caller: &Node, asked: &Asked<'_>, service: &Service) -> 
     let lack = format!("at {name}:{port}, but the Service {name} has no port {port}");
     let finding = if caller == node {
         Finding::at(Code::KL240, asked.entry, format!("{} looks for its controller {lack}", node.title()))
-            .label("nothing answers here")
-            .related_text(name, "forwards only the ports that it lists")
-            .help("The broker never reaches the controller, and stops.")
+            .label("not reachable on this port")
+            .related_text(name, "only forwards the ports that it lists")
+            .help("The broker cannot reach the controller, so it shuts down.")
     } else {
         Finding::at(Code::KL240, name.slice(), format!("the other nodes look for {} {lack}", node.title()))
-            .label("forwards only the ports that it lists")
-            .related_value(asked.entry, "they connect here")
+            .label("only forwards the ports that it lists")
+            .related_value(asked.entry, "the other nodes connect here")
             .help("Other pods can only reach this controller through the Service, so it cannot join the quorum.")
     };
     finding
         .severity(Severity::Warning)
-        .advise(format!("Add port {port} to the Service, and set publishNotReadyAddresses: true there."))
+        .advise(format!(
+            "Add port {port} to the Service, and set `publishNotReadyAddresses: true` in its spec."
+        ))
         .key(asked.setting.key())
 }

@@ -41,16 +41,16 @@ fn of_root(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
 
     let disk = volumes.find(|volume| is_whole_disk(volume))?;
     let message = format!(
-        "{} may not be able to write to its disk at {}, which belongs to root",
+        "{} may not be able to write to its volume at {}, because a new volume belongs to root",
         node.title(),
         disk.target
     );
     let finding = Finding::at(Code::KL306, disk.target.slice(), message)
-        .label("a new disk")
+        .label("owned by root when it is created")
         .severity(severity_on(cx, disk))
         .help(format!(
-            "This image runs Kafka as user {user}, so it stops with `AccessDeniedException` on most kinds \
-             of disks. Add `fsGroup: {user}` to the securityContext of the pod."
+            "This image runs Kafka as user {user}, so on most types of storage it fails with \
+             `AccessDeniedException`. Add `fsGroup: {user}` to the securityContext of the pod."
         ))
         .key("log.dirs");
     Some(finding)
@@ -67,15 +67,15 @@ fn new_host_path(cx: &OneNode<'_>, volume: &PodVolume, user: u32) -> Option<Find
 
     let path = folder.known()?;
     let message = format!(
-        "{} cannot write to {path} if Kubernetes creates this folder, because it then belongs to root",
+        "{} cannot write to {path} if Kubernetes creates this directory, because it is then owned by root",
         node.title()
     );
     let path = path_argument(path);
     let finding = Finding::at(Code::KL306, folder.slice(), message)
         .label("fsGroup does not apply to a hostPath")
-        .related_text(&volume.target, "the data goes here")
+        .related_text(&volume.target, "Kafka stores its data here")
         .help(format!(
-            "This image runs Kafka as user {user}, so it stops with `AccessDeniedException`. On each \
+            "This image runs Kafka as user {user}, so it fails with `AccessDeniedException`. On each \
              machine, run `sudo mkdir -p {path} && sudo chown {user} {path}` first, or let an init \
              container with runAsUser: 0 change the owner."
         ))
@@ -97,10 +97,12 @@ fn lost_found(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
         return None;
     }
 
-    let message =
-        format!("the log directory of {} is the root of a disk, which may contain lost+found", node.title());
+    let message = format!(
+        "the log directory of {} is the root of a volume, which may contain lost+found",
+        node.title()
+    );
     let finding = Finding::at(Code::KL308, disk.target.slice(), message)
-        .label("the root of the disk")
+        .label("the root of the volume")
         .severity(severity_on(cx, disk))
         .help(folder_in_log_dirs::HELP)
         .advise(folder_in_log_dirs::use_subfolders(node, |dir| disks.iter().any(|disk| disk.path() == dir)))

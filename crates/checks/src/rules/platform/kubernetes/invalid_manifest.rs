@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             match found.iter().position(|(flaw, _)| is_alike(flaw, &field.flaw)) {
                 Some(at) => {
                     let (flaw, first) = found.remove(at);
-                    found.push((flaw, first.related(field.place, "here too")));
+                    found.push((flaw, first.related(field.place, "also here")));
                 }
                 None => found.push((&field.flaw, finding(object, field))),
             }
@@ -23,8 +23,9 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 
         let typos =
             object.misspelt.iter().map(|(key, meant)| misspelt(object, key.as_str(), key.place(), meant));
-        let twice =
-            object.namesake.map(|first| taken(object, object.name.span()).related(first, "first time"));
+        let twice = object
+            .namesake
+            .map(|first| taken(object, object.name.span()).related(first, "first defined here"));
         for mut finding in found.into_iter().map(|(_, finding)| finding).chain(typos).chain(twice) {
             let own = cx.model.nodes_of(cx.at).filter(|node| object.span.contains(node.anchor));
             own.for_each(|node| cx.blame(node, &mut finding));
@@ -44,7 +45,7 @@ fn is_alike(one: &Flaw, other: &Flaw) -> bool {
 fn finding(object: &InvalidObject, InvalidField { path, place, flaw }: &InvalidField) -> Finding {
     let title = format!("the {} {}", object.kind, object.name);
     let (what, label, advice) = match flaw {
-        Flaw::Repeated(first) => return repeated(object, path, *place).related(*first, "first time"),
+        Flaw::Repeated(first) => return repeated(object, path, *place).related(*first, "first defined here"),
         Flaw::Type { found, wanted } => (
             format!("{path} is {}, not {}", found.describe(), wanted.describe()),
             format!("must be {}", wanted.describe()),
@@ -52,29 +53,29 @@ fn finding(object: &InvalidObject, InvalidField { path, place, flaw }: &InvalidF
         ),
         Flaw::Lacks(keys) => {
             let keys = join_all(keys);
-            (format!("{path} lacks {keys}"), format!("needs {keys}"), format!("Add {keys}."))
+            (format!("{path} is missing {keys}"), format!("needs {keys}"), format!("Add {keys}."))
         }
         Flaw::NotOneOf(value, words) => {
             // Strimzi's API v1 leaves these to the type custom.
             let advice = match ["oauth", "keycloak", "opa"].contains(&value.as_str()) {
                 true => format!("Use the type custom, and give it the settings for {value}."),
-                false => format!("Write one of these: {}.", words.join(", ")),
+                false => format!("Use one of these values: {}.", words.join(", ")),
             };
-            (format!("{path} cannot be {value}"), "not in this version of the API".to_owned(), advice)
+            (format!("{path} cannot be {value}"), "not allowed in this API version".to_owned(), advice)
         }
         Flaw::Removed(advice) => {
-            (format!("the API v1 has no {path}"), "unknown field".to_owned(), (*advice).to_owned())
+            (format!("{path} does not exist in API v1"), "unknown field".to_owned(), (*advice).to_owned())
         }
         Flaw::SelectsOthers(label) => (
-            format!("its selector asks for {label}, which its pods do not have"),
-            "does not match the template".to_owned(),
-            format!("Write {label} in spec.template.metadata.labels."),
+            format!("its selector requires the label {label}, which its pods do not have"),
+            "does not match the pod template".to_owned(),
+            format!("Set {label} in spec.template.metadata.labels."),
         ),
     };
-    Finding::new(Code::KL675, *place, format!("Kubernetes refuses {title}: {what}"))
+    Finding::new(Code::KL675, *place, format!("Kubernetes rejects {title}: {what}"))
         .label(label)
         .severity(if object.is_for_nodes { Severity::Error } else { Severity::Info })
-        .help(format!("The object cannot be applied. {advice}"))
+        .help(format!("{advice} Until then, the object cannot be applied."))
         .key(format!("{} {path}", object.name))
 }
 
@@ -88,7 +89,7 @@ fn retype(found: Type, wanted: Type) -> &'static str {
         (_, Type::Number) => "Write a number.",
         (_, Type::Boolean) => "Write true or false.",
         (_, Type::List) => "Write a list, with a dash before each item.",
-        (_, Type::Mapping) => "Write keys with values, such as `name: …`.",
+        (_, Type::Mapping) => "Write a mapping, such as `name: …`.",
     }
 }
 
@@ -98,7 +99,10 @@ fn misspelt(object: &InvalidObject, key: &str, place: Span, meant: &str) -> Find
         .label("unknown field")
         .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
-        .help(format!("kubectl refuses the object, and less strict tools drop the field. Write {meant}."))
+        .help(format!(
+            "Rename the field to {meant}. kubectl rejects objects with unknown fields, and less strict \
+             tools drop the field."
+        ))
         .key(format!("{name} {key}"))
 }
 
@@ -107,32 +111,32 @@ fn taken(object: &InvalidObject, place: Span) -> Finding {
     let InvalidObject { kind, name, .. } = object;
     let message = format!("the {kind} {name} is defined twice in the same namespace");
     let finding =
-        Finding::new(Code::KL003, place, message).label("second time").key(format!("{kind} {name}"));
+        Finding::new(Code::KL003, place, message).label("defined again here").key(format!("{kind} {name}"));
     if object.is_kustomized {
         return finding
             .effect(Effect::RefusesStart, Some(RefusedBy::Kubernetes))
-            .help(format!("Kustomize refuses two objects with the same name. {ADVICE}"));
+            .help(format!("{ADVICE} Kustomize rejects two objects with the same name."));
     }
     finding
         .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
-        .help(format!("The one that is applied last replaces the other. {ADVICE}"))
+        .help(format!("{ADVICE} Whichever is applied last replaces the other."))
 }
 
 fn repeated(object: &InvalidObject, key: &str, place: Span) -> Finding {
     let advice = match key {
-        "apiVersion" | "kind" => "Put a line with `---` between two objects.",
+        "apiVersion" | "kind" => "Separate the two objects with a `---` line.",
         _ => "Keep one of the two, or merge them.",
     };
     let message = format!("the key `{key}` appears twice in the same mapping");
-    let finding = Finding::new(Code::KL003, place, message).label("second time").key(key);
+    let finding = Finding::new(Code::KL003, place, message).label("defined again here").key(key);
     if object.is_kustomized {
         return finding
             .effect(Effect::RefusesStart, Some(RefusedBy::Kubernetes))
-            .help(format!("Kustomize refuses the file. {advice}"));
+            .help(format!("{advice} Kustomize rejects a file with a duplicate key."));
     }
     finding
         .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
-        .help(format!("kubectl silently drops the first one, and Kustomize refuses the file. {advice}"))
+        .help(format!("{advice} kubectl silently ignores the first value, and Kustomize rejects the file."))
 }

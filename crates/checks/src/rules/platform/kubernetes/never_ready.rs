@@ -111,7 +111,7 @@ fn through_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     let finding = finding(voter.address.host, message)
         .label("refuses connections")
         .related(readiness, "the readiness probe")
-        .related_text(&service.name, "only leads to pods that are ready")
+        .related_text(&service.name, "only routes to pods that are ready")
         .help("The broker cannot reach its own controller, so the probe never succeeds. Use localhost in controller.quorum.voters.");
     Some(finding)
 }
@@ -136,18 +136,14 @@ fn asks_own_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     }
 
     let message = format!(
-        "the readiness probe of {} needs the Service {}, but that leads to no pod until the probe succeeds",
+        "the readiness probe of {} needs the Service {}, which routes to no pod until the probe succeeds",
         node.title(),
         service.name
     );
     let change = ProbeChange::OpenPort { port: Some(asked.port), instead_of: OldTest::Command };
     let finding = finding(asked.place, message)
-        .label(if sent.is_some() {
-            "the tool is sent to the Service from here"
-        } else {
-            "refuses connections"
-        })
-        .related_text(&service.name, "only leads to pods that are ready")
+        .label(if sent.is_some() { "advertises the Service to the probe" } else { "refuses connections" })
+        .related_text(&service.name, "only routes to pods that are ready")
         .help("The pod never becomes ready.")
         .advise(Advice::Probe(NewProbe { node: node.at, kind: CheckKind::Readiness, change }))
         .related_if(sent.map(|listener| listener.entry), "the advertised address");
@@ -177,7 +173,10 @@ fn one_by_one(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     let finding = Finding::at(Code::KL616, port.slice(), message)
         .label("closed until a controller is elected")
         .related_text(count, "pods that start one after another")
-        .help("Only one pod is ever started. Set `podManagementPolicy: Parallel` in the StatefulSet, and create it anew, because this cannot be changed later.")
+        .help(
+            "Only one pod is ever started. Set `podManagementPolicy: Parallel` in the StatefulSet, and \
+             recreate it, because this cannot be changed later.",
+        )
         .key("readinessProbe");
     Some(finding)
 }

@@ -7,11 +7,12 @@ pub(crate) fn advise(cx: &Context<'_>, found: &mut [Finding]) {
     let model = cx.model;
     let advice = |code| match code {
         Code::KL101 | Code::KL115 => Some(
-            "Here the ids come from the numbers of the pods, so the ids of two StatefulSets overlap. Add an offset in the one that has no \
-             data yet: $((100 + ${HOSTNAME##*-})) in its start script, or `ordinals: {start: 100}`.",
+            "The node ids come from the pod ordinals, so the ids of two StatefulSets overlap. Add an offset \
+             in the StatefulSet that has no data yet: $((100 + ${HOSTNAME##*-})) in its start script, or \
+             `ordinals: {start: 100}`.",
         ),
         Code::KL114 => {
-            Some("Here the ids come from the numbers of the pods, so list each pod with the id that it gets.")
+            Some("The node ids come from the pod ordinals, so list each pod with the id that it gets.")
         }
         _ => None,
     };

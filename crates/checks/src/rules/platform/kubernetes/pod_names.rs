@@ -42,8 +42,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 fn wrong_namespace(code: Code, who: String, (written, own): (Slice<'_>, &str)) -> Finding {
     let message = format!("{who} in the namespace {written}, but the pods are in {own}");
-    Finding::at(code, written, message).label("another namespace").help(format!(
-        "Kubernetes does not know this name (UnknownHostException). Replace `{written}.svc` with `{own}.svc`."
+    Finding::at(code, written, message).label("wrong namespace").help(format!(
+        "Replace `{written}.svc` with `{own}.svc`. As written, the name does not resolve \
+         (UnknownHostException)."
     ))
 }
 
@@ -84,12 +85,13 @@ fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Findin
         return None;
     }
 
-    let message = format!("{node} advertises the name of each pod alone, which other pods do not know");
+    let message = format!("{node} advertises bare pod names, which other pods cannot resolve");
     let finding = Finding::new(Code::KL227, setting.value.place(), message)
-        .label("without the Service")
-        .related_text(&set.service, "gives the pods their names")
+        .label("the Service name is missing")
+        .related_text(&set.service, "provides the pods' DNS names")
         .help(format!(
-            "Clients and the other brokers get an UnknownHostException. Write {name}.{}.",
+            "Advertise {name}.{} instead. Otherwise clients and the other brokers get an \
+             UnknownHostException.",
             set.service
         ));
     Some(finding.key(setting.key()))
@@ -136,12 +138,13 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Finding> {
                 return None;
             }
 
-            let message = format!("{node} advertises port {port} of each pod, but listens on port {own}");
+            let message = format!("{node} advertises port {port} on each pod, but listens on port {own}");
             Finding::at(Code::KL226, listener.port_text, message)
-            .label("nothing listens there")
+            .label("nothing listens on this port")
             .related_value(opened.entry, "the listener")
             .help(format!(
-                "The name of a pod leads straight to it, whatever ports a Service has. Advertise port {own}."
+                "Advertise port {own}. A pod's DNS name resolves directly to the pod, so the port mappings \
+                 of a Service do not apply."
             ))
         } else {
             let is_service = is_full || names(cx, node).any(|own| own == name);
@@ -150,13 +153,15 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Finding> {
             }
 
             let message = format!(
-                "{node} advertises each pod under the Service {name}, but they only have names under {right}"
+                "{node} advertises each pod under the Service {name}, but the pods only have DNS names \
+                 under {right}"
             );
             Finding::at(Code::KL227, service, message)
-                .label("gives no names to pods")
-                .related_text(&set.service, "gives the pods their names")
+                .label("provides no DNS names for the pods")
+                .related_text(&set.service, "provides the pods' DNS names")
                 .help(format!(
-                    "Clients and the other brokers get an UnknownHostException. Write {right} instead."
+                    "Use the Service {right} instead. Otherwise clients and the other brokers get an \
+                     UnknownHostException."
                 ))
         };
         Some(finding.key(setting.key()))
@@ -188,13 +193,15 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Finding> 
         Some((listener.host, name))
     })?;
 
-    let message =
-        format!("{node} advertises a name that needs a Service called {name}, but the manifests have none");
+    let message = format!(
+        "{node} advertises a name that needs a Service called {name}, but the manifests do not define it"
+    );
     let finding = unresolved(cx, host, message)
         .severity(Severity::Warning)
         .help(format!(
-            "Clients in other pods get an UnknownHostException. Add a headless Service (`clusterIP: None`) \
-             called {name} that selects these pods, or, if it is in another file, check that file too."
+            "Add a headless Service (`clusterIP: None`) called {name} that selects these pods. Without it, \
+             clients in other pods get an UnknownHostException. If the Service is defined in another file, \
+             pass that file to kraftlint too."
         ))
         .key(setting.key());
     Some(finding)
@@ -202,7 +209,7 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Finding> 
 
 /// Marks the address where it is written. One that begins with `$(POD_NAME)` would otherwise be shown at `metadata.name`.
 fn unresolved(cx: &Context<'_>, host: Slice<'_>, message: String) -> Finding {
-    const LABEL: &str = "unknown in Kubernetes";
+    const LABEL: &str = "does not resolve in Kubernetes";
     let start = host.range(0..1);
     let beside = |used: Span| {
         host.spans().into_iter().filter(move |part| cx.sources.line(*part) == cx.sources.line(used))
@@ -259,10 +266,11 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 
     let message = format!("{node} {what} {host}, but no Service in the manifests has this name");
     let finding = Finding::at(code, host, message)
-        .label("unknown in Kubernetes")
+        .label("does not resolve in Kubernetes")
         .severity(Severity::Warning)
         .help(format!(
-            "Whoever uses this name gets an UnknownHostException. The Service of this pod is called {right}."
+            "Use {right}, the name of this pod's Service. Connections to the current name fail with \
+             UnknownHostException."
         ))
         .key(key);
     Some(finding)
@@ -321,9 +329,9 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
 
     let message = format!("{caller} looks for Kafka at `{name}`, but no {what} has this name");
     let finding = Finding::at(Code::KL801, host, message)
-        .label("unknown in Kubernetes")
+        .label("does not resolve in Kubernetes")
         .related(broker.anchor, "the brokers")
-        .help(format!("Pods only find each other by the names of Services. Use {right}."))
+        .help(format!("Use {right} instead. In Kubernetes, pods reach each other through Service names."))
         .key(connection.key);
     Some(finding)
 }

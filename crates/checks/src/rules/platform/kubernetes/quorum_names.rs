@@ -39,11 +39,11 @@ pub(super) fn without_pods(cx: &Context<'_>, node: &Node, setting: &Setting) -> 
     let (host, key) = (first?, setting.key());
     let right = format!("{}-{}.{}", set.name.known()?, set.first, set.service.known()?);
     let message =
-        format!("{host} is unknown in Kubernetes, and no other name in {key} leads to a controller");
+        format!("{host} does not resolve in Kubernetes, and no other name in {key} points to a controller");
     let finding = Finding::at(Code::KL119, host, message)
         .severity(Severity::Warning)
         .label("no pod has this name")
-        .related_text(&set.name, "gives the controllers their names")
+        .related_text(&set.name, "provides the controllers' DNS names")
         .help(format!(
             "The nodes find no controller there (UnknownHostException). Write {right} and so on, unless \
              these controllers are in other files."

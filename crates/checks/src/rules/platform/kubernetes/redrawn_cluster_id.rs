@@ -18,12 +18,13 @@ fn drawn_by_chart(cx: &Context<'_>, node: &Node) -> Option<Finding> {
         mention(cx.model.workload_name(node))
     );
     let finding = Finding::new(Code::KL133, id.span, message)
-        .label("a new id at each upgrade or sync")
+        .label("generates a new id on every upgrade or sync")
         .severity(Severity::Warning)
         .help(
-            "After the next upgrade or sync, the id no longer matches the one on the disks, and nodes fail \
-             to start or to join. Set a fixed cluster id in the values. If the cluster has data, take the \
-             id from meta.properties of a node; otherwise generate one with kafka-storage random-uuid.",
+            "Set a fixed cluster id in the chart's values. If the cluster has data, take the id from a \
+             node's meta.properties; otherwise generate one with kafka-storage random-uuid. A random id no \
+             longer matches the one on the volumes after the next upgrade or sync, so nodes fail to start \
+             or to join.",
         );
     cx.model.keeps_data(node).then(|| finding.key("cluster.id").node(node))
 }

@@ -10,18 +10,22 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let image = Reference::parse(link.image.as_str()).name;
         let why = match link.is_port {
             true => format!(
-                "It expects its port in {variable}, but Kubernetes sets that to an address, `tcp://…`, because of the name."
+                "The image expects a port number in {variable}, but Kubernetes sets that variable to the \
+                 Service's address (`tcp://…`)."
             ),
             false => format!(
-                "For a Service with this name, Kubernetes sets {variable} in every pod. The image's start \
-                 script exits if that variable is set."
+                "Kubernetes sets {variable} in every pod because of the Service's name, and the image's \
+                 start script exits if that variable is set."
             ),
         };
-        let message = format!("{image} does not start if a Service is called {service}");
+        let message = format!("{image} fails to start if there is a Service named {service}");
         let finding = Finding::at(Code::KL612, link.service.slice(), message)
-            .label(format!("becomes {variable} in every pod"))
-            .related_text(&link.image, if link.is_port { "its port" } else { "this image refuses the variable" })
-            .help(format!("{why} Set enableServiceLinks: false in the spec of the pod, or give the Service another name."))
+            .label(format!("makes Kubernetes set {variable} in every pod"))
+            .related_text(
+                &link.image,
+                if link.is_port { "its port" } else { "this image rejects the variable" },
+            )
+            .help(format!("Set `enableServiceLinks: false` in the pod spec, or rename the Service. {why}"))
             .key(variable.as_str());
         out.push(finding.harm(Damage::Stops(by_image.get(&link.image.span()).cloned().unwrap_or_default())));
     }

@@ -31,15 +31,18 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             continue;
         };
         let message = format!(
-            "{} advertises {}, but the Service sends port {} to {target}, where nothing listens",
+            "{} advertises {}, but the Service forwards port {} to targetPort {target}, where nothing \
+             listens",
             node.title(),
             advertised.listener.entry,
             way.port
         );
         let finding = Finding::at(Code::KL226, way.target.slice(), message)
-            .label("no listener of the broker")
-            .related_value(advertised.listener.entry, "where clients are sent")
-            .help("No client gets an answer at this address. Set targetPort to the port of the listener.")
+            .label("the broker has no listener on this port")
+            .related_value(advertised.listener.entry, "the advertised address")
+            .help(
+                "Set targetPort to the listener's port. Until then, clients cannot connect to this address.",
+            )
             .key("advertised.listeners");
         out.push(cx.about(node, finding));
     }
@@ -51,14 +54,14 @@ fn beside_listener(cx: &WholeRun<'_>, node: &Node, (service, way): Way<'_>) -> O
     let listener = node.broker_listeners()?.into_iter().find(|l| is_alone && l.port() == Some(way.port))?;
     let (name, port) = (service.name.as_str(), way.port);
     let message = format!(
-        "the Service {name} sends port {port} to {}, where {} does not listen",
+        "the Service {name} forwards port {port} to targetPort {}, where {} does not listen",
         way.target,
         node.title()
     );
     let finding = Finding::at(Code::KL226, way.target.slice(), message)
-        .label("no listener of the broker")
+        .label("the broker has no listener on this port")
         .related_value(listener.entry, "the listener")
-        .help(format!("Clients that connect to this Service get no answer. Set targetPort to {port}."))
+        .help(format!("Set targetPort to {port}. Until then, clients cannot connect through this Service."))
         .key("listeners");
     Some(cx.about(node, finding))
 }
@@ -87,7 +90,7 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
         if let Some((service, _)) = ways_to(listener.host.as_str()).first() {
             let finding = foreign_address::finding(node, &listener, "the name of a Service, not of the pod");
             out.push(
-                finding.severity(Severity::Warning).related_text(&service.name, "has an address of its own"),
+                finding.severity(Severity::Warning).related_text(&service.name, "has its own IP address"),
             );
         }
     }
@@ -135,9 +138,11 @@ fn not_in_service(
         advertised.listener.entry
     );
     let finding = Finding::at(Code::KL226, advertised.listener.entry, message)
-        .label("nothing answers here")
-        .related_text(name, "forwards only the ports that it lists")
-        .help(format!("Whoever is sent to this address gets no answer. Add port {port} to the Service."));
+        .label("not reachable on this port")
+        .related_text(name, "only forwards the ports that it lists")
+        .help(format!(
+            "Add port {port} to the Service. Until then, connections to the advertised address fail."
+        ));
     Some(finding.key(advertised.setting.key()))
 }
 
@@ -167,13 +172,13 @@ fn to_inner_listener(node: &Node, ways: &[Way<'_>], (service, way): Way<'_>) -> 
     }
 
     let message = format!(
-        "the Service {} forwards port {} to targetPort {target}, but the listener {} is at {right}",
+        "the Service {} forwards port {} to targetPort {target}, but the listener {} is on port {right}",
         service.name, way.port, meant.opened.name
     );
     let finding = Finding::at(Code::KL226, way.target.slice(), message)
         .label(format!("the port of the listener {}", reached.opened.name))
-        .related_value(meant.listener.entry, "meant for clients outside")
-        .related_value(reached.listener.entry, "where they are sent instead");
+        .related_value(meant.listener.entry, "meant for external clients")
+        .related_value(reached.listener.entry, "advertised to them instead");
     let is_for_both = reached.listener.host.as_str().split('.').next() == Some(service.name.as_str());
     let advice = match is_for_both {
         true => format!(
@@ -182,8 +187,10 @@ fn to_inner_listener(node: &Node, ways: &[Way<'_>], (service, way): Way<'_>) -> 
         ),
         false => format!("Set targetPort to {right}."),
     };
-    let help =
-        format!("Clients outside of Kubernetes are sent to a name that only pods can resolve. {advice}");
+    let help = format!(
+        "{advice} Clients outside Kubernetes currently reach a listener that advertises a name only \
+             pods can resolve."
+    );
     Some(finding.help(help).key(meant.setting.key()))
 }
 
@@ -216,14 +223,16 @@ fn from_outside(cx: &OneNode<'_>, (own, way): Way<'_>, is_only: bool) -> Option<
         }
         let right = meant.port().filter(|right| *right != target)?;
         let message = format!(
-            "the Service {service} sends port {port} to {target}, but the listener {} is at {right}",
+            "the Service {service} forwards port {port} to targetPort {target}, but the listener {} is on \
+             port {right}",
             meant.name
         );
         let finding = Finding::at(Code::KL226, way.target.slice(), message)
             .label("not the port of this listener")
             .related_value(meant.entry, "the listener")
             .help(format!(
-                "Clients outside of Kubernetes cannot reach that listener. Set targetPort to {right}."
+                "Set targetPort to {right}. Until then, clients outside Kubernetes cannot reach that \
+                 listener."
             ))
             .key(setting.key());
         return Some(finding);
@@ -236,29 +245,31 @@ fn from_outside(cx: &OneNode<'_>, (own, way): Way<'_>, is_only: bool) -> Option<
         is_only && NODE_PORTS.contains(other) && !address::is_loopback(host) && !is_opened(*other)
     }) {
         let message = format!(
-            "{} advertises port {other}, but the Service {service} opens port {port} on the machines",
+            "{} advertises port {other}, but the Service {service} has nodePort {port}",
             node.title()
         );
         let finding =
             Finding::at(Code::KL226, told.listener.port_text, message).label("no Service has this nodePort");
         let help = format!(
-            "Only the first connection of a client works. Advertise port {port}, or set nodePort to {other}."
+            "Advertise port {port}, or set nodePort to {other}. Clients can bootstrap, but then fail to \
+             connect to the advertised port."
         );
         return Some(
-            finding.related_text(outer, "leads to this listener").help(help).key(told.setting.key()),
+            finding.related_text(outer, "forwards to this listener").help(help).key(told.setting.key()),
         );
     }
     let is_inner = is_for_pods(host) || host == service;
     let message = format!(
-        "clients outside of Kubernetes reach {} at port {port}, and are then sent to a name that only pods \
-         can resolve",
+        "clients outside Kubernetes connect to port {port}, but {} advertises a name that only pods can \
+         resolve",
         node.title()
     );
     let help = format!(
-        "Only their first connection works. Give them a listener that advertises the address of a machine and port {port}, and point targetPort to it."
+        "Add a listener that advertises the address of a Kubernetes node with port {port}, and point \
+         targetPort to it. Otherwise external clients can bootstrap, but cannot produce or consume."
     );
     let finding = Finding::at(Code::KL227, told.listener.entry, message)
-        .label("unknown outside")
-        .related_text(outer, "leads to this listener");
+        .label("does not resolve outside Kubernetes")
+        .related_text(outer, "forwards to this listener");
     (is_inner && is_only).then(|| finding.help(help).key(told.setting.key()))
 }

@@ -34,11 +34,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 mention(cx.model.workload_name(node))
             );
             let finding = Finding::new(Code::KL250, service.selector_place, message)
-                .label("fits no pod")
+                .label("matches no pod")
                 .related(node.anchor, "these pods")
-                .help(format!(
-                    "Whoever connects to this Service gets no answer. Write {key}: {own} in its selector."
-                ))
+                .help(format!("Connections to this Service fail. Write {key}: {own} in its selector."))
                 .key("selector");
             let finding = if leads_to_controllers(node, name) {
                 finding.key("controller.listener.names").breaks(&[FoundingCheck::ControllerPort])

@@ -36,15 +36,18 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn finding(who: &str, span: Span, written: &str) -> Finding {
     let name = written.trim_matches(['$', '{', '}', '(', ')']);
     let help = match written.starts_with("${") {
-            true if written.contains('#') => "Only a shell knows this form. Set the variable with `export` in the command of the container, before it starts Kafka.".to_owned(),
+            true if written.contains('#') => "Only a shell understands this syntax. Set the variable with `export` in the command of the \
+                 container, before it starts Kafka.".to_owned(),
             true => format!(
-                "Only a shell knows this form. Write $({name}), and list {name} before the variable that uses it."
+                "Only a shell understands this syntax. Write $({name}), and list {name} before the variable \
+                 that uses it."
             ),
             false if name.contains(' ') || name == "hostname" => "Kubernetes runs no commands here. Set the variable with `export` in the command of the container, before it starts Kafka.".to_owned(),
             false => format!(
-                "It replaces nothing in a ConfigMap, and in env it only knows the variables further up. Define both variables in env, {name} first."
+                "Kubernetes expands nothing in a ConfigMap, and in env it only expands variables that are \
+                 defined earlier. Define both variables in env, {name} first."
             ),
         };
     let message = format!("Kubernetes does not replace {written}, so {who} gets it as it is written");
-    Finding::new(Code::KL019, span, message).label("stays as it is").help(help)
+    Finding::new(Code::KL019, span, message).label("not expanded").help(help)
 }

@@ -40,7 +40,7 @@ fn not_executable(cx: &OneNode<'_>) -> Option<Finding> {
     let finding = Finding::at(Code::KL017, file.slice(), message)
         .label("permission denied")
         .harm(Harm::StopsNode)
-        .help("Set defaultMode: 0755 for this volume. Or let a shell read the file: [\"sh\", \"…\"].");
+        .help("Set defaultMode: 0755 for this volume. Or run the file through a shell: [\"sh\", \"…\"].");
     Some(finding)
 }
 

@@ -56,10 +56,10 @@ fn name(list: &Listed<'_>, pod: &Pod, set: &StatefulSet) -> Option<Finding> {
         return None;
     }
     let pod = host.split('.').next()?;
-    let message = format!("{host} is unknown in Kubernetes: this pod is called {pod}.{service}");
+    let message = format!("{host} does not resolve in Kubernetes: this pod is called {pod}.{service}");
     let finding = Finding::at(Code::KL119, voter.address.host, message)
             .label("no pod has this name")
-            .related_text(&set.service, "gives the pods their names")
+            .related_text(&set.service, "provides the pods' DNS names")
             .help(format!(
                 "The voters never reach each other (UnknownHostException). Write {pod}.{service} in controller.quorum.voters, also for the \
                  other pods."
@@ -87,10 +87,10 @@ fn former_name(cx: &OneCluster<'_>, list: &Listed<'_>, set: &StatefulSet) -> Opt
     let finding = Finding::at(
         Code::KL119,
         voter.address.host,
-        format!("{host} is unknown in Kubernetes: this pod is called {right}"),
+        format!("{host} does not resolve in Kubernetes: this pod is called {right}"),
     )
     .label("no pod has this name")
-    .related_text(&set.name, "gives the pods their names")
+    .related_text(&set.name, "provides the pods' DNS names")
     .help(format!(
         "Kustomize's namePrefix and nameSuffix do not change values, so the voters never reach each other \
          (UnknownHostException). Write {right} in controller.quorum.voters, also for the other pods."

@@ -82,7 +82,7 @@ fn of_other_version(lost: &Lost<'_>) -> Option<Finding> {
         }
         Instead::Nothing if written == Some("false") && value.path != "kraft.enabled" => return None,
         Instead::Nothing => {
-            "This version only runs KRaft: migrate from ZooKeeper with version 31 first.".to_owned()
+            "Migrate from ZooKeeper with chart version 31 first: this version only supports KRaft.".to_owned()
         }
     };
     let is_costly = match unknown.instead {
@@ -97,10 +97,10 @@ fn of_other_version(lost: &Lost<'_>) -> Option<Finding> {
         value.key,
         format!("{} ignores `{}`", chart(release), key(release, &value.path)),
     )
-    .label(format!("{change} in version {}", unknown.changed_in))
+    .label(format!("{change} in chart version {}", unknown.changed_in))
     .help(format!(
-        "Helm silently ignores values that the chart does not use. {advice} If the cluster \
-            has data, first check what the value would change."
+        "{advice} Helm silently ignores values that the chart does not use. If the cluster already has \
+         data, check what will change once the value takes effect."
     ));
     let finding = if release.lack == Some(Lack::Version) {
         finding
@@ -138,8 +138,8 @@ fn without_effect(lost: &Lost<'_>) -> Option<Finding> {
         (
             format!("{} is 0", key(release, "broker.replicaCount")),
             format!(
-                "The controller pods also act as brokers, but the values under `broker` do not apply to \
-                 them. Move the settings to {}.",
+                "Move the settings to {}. The controller pods also act as brokers, but the values under \
+                 `broker` do not apply to them.",
                 key(release, &other)
             ),
         )
@@ -157,7 +157,7 @@ fn without_effect(lost: &Lost<'_>) -> Option<Finding> {
     Some(
         Finding::new(Code::KL670, value.key, format!("{own} has no effect, because {reason}"))
             .severity(cost::severity(lost.is_costly_as(&value.path)))
-            .label("no pod gets this")
+            .label("not applied to any pod")
             .help(help),
     )
 }
@@ -198,8 +198,8 @@ fn split_password(lost: &Lost<'_>) -> Option<Finding> {
     }
 
     let path = key(release, &value.path);
-    let message = format!("Bitnami's chart cuts a password in {path} at a semicolon, comma or space");
-    let help = "The user only gets the first part, and the next user the second, so their logins fail. \
-                Choose a password without these characters.";
-    Some(Finding::new(Code::KL670, value.key, message).label("only a part counts").help(help))
+    let message = format!("Bitnami's chart splits a password in {path} at a semicolon, comma or space");
+    let help = "Choose a password without these characters. The chart gives the first part to this user and the \
+         second part to the next user, so their authentication fails.";
+    Some(Finding::new(Code::KL670, value.key, message).label("only part of the password is used").help(help))
 }

@@ -49,10 +49,10 @@ fn shared_heap(release: &BitnamiRelease, process: &Process) -> Option<Finding> {
     let is_same_size = heap_size::heap(wanted).is_some_and(|size| heap_size::heap(default) == Some(size));
     let [shared, own, controller, broker] =
         ["heapOpts", own.as_str(), "controller.heapOpts", "broker.heapOpts"].map(|path| key(release, path));
-    let message = format!("{shared} has no effect, because the default of {own} wins");
+    let message = format!("{shared} has no effect, because the default of {own} overrides it");
     let finding = Finding::new(Code::KL670, value.key, message)
         .severity(cost::severity(!is_same_size))
-        .label(format!("the {role} pods do not get this"))
+        .label(format!("not applied to the {role} pods"))
         .help(format!("Move it to {controller}, and to {broker} if there are separate brokers. The heap must fit into the memory limit of those pods."));
     Some(finding.key(&value.path))
 }
@@ -78,8 +78,9 @@ fn kraft_stays_on(release: &BitnamiRelease, process: &Process) -> Option<Finding
         chart(release),
         key(release, &value.path)
     );
-    let finding = Finding::new(Code::KL670, value.key, message).label("the image does not get this").help(format!(
-        "Kafka does not start with ZooKeeper. Use version {PASSES_MODE_ON} of the chart, or set {SWITCH} to \"false\" under {}.",
+    let finding = Finding::new(Code::KL670, value.key, message).label("not passed to the image").help(format!(
+        "Use version {PASSES_MODE_ON} of the chart, or set {SWITCH} to \"false\" under {}. Otherwise Kafka \
+         does not start in ZooKeeper mode.",
         key(release, "extraEnvVars")
     ));
     Some(finding.key(&value.path))

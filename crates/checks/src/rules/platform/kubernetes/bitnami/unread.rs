@@ -16,22 +16,24 @@ fn finding(release: &BitnamiRelease) -> Option<Finding> {
     let (place, message, help) = match release.lack? {
         Lack::Version if release.folder.is_some() => (
             release.place,
-            "no file says which version of Bitnami's chart is installed, so settings that depend on it were not checked",
+            "the version of Bitnami's chart is not specified in these files, so settings that depend on it \
+             were not checked",
             CHART_VERSION,
         ),
         Lack::Version => (
             release.place,
-            "no file says which version of Bitnami's chart is installed, so its nodes are not known",
+            "the version of Bitnami's chart is not specified in these files, so its nodes are not known",
             CHART_VERSION,
         ),
         Lack::Knowledge => (
             release.place,
-            "this version of Bitnami's chart was not checked: kraftlint only knows versions 22 to 32",
+            "this version of Bitnami's chart was not checked: kraftlint only supports versions 22 to 32",
             FINISHED_FILE,
         ),
         Lack::Values(place) => (
             place,
-            "the nodes of Bitnami's chart were not checked, because kraftlint cannot read the values that it gets here",
+            "the nodes of Bitnami's chart were not checked, because kraftlint cannot read the values that \
+             are passed to it here",
             or_finished_file(
                 "If some of its values files are elsewhere, pass their folder to kraftlint too, or run `helm template CHART -f VALUES | kraftlint -`.",
             ),

@@ -7,14 +7,14 @@ use model::{BitnamiRelease, ChartValue};
 pub(super) fn chart(release: &BitnamiRelease) -> String {
     match release.versions.as_slice() {
         [only] => format!("version {only} of Bitnami's chart"),
-        [first, ..] => format!("Bitnami's chart since version {first}"),
+        [first, ..] => format!("Bitnami's chart (version {first} and later)"),
         [] => "Bitnami's chart".to_owned(),
     }
 }
 
 /// The chart does not render because of `value`.
 pub(super) fn refused(release: &BitnamiRelease, value: &ChartValue, fault: &str, advice: &str) -> Finding {
-    Finding::new(Code::KL671, value.key, format!("{} refuses {fault}", chart(release)))
+    Finding::new(Code::KL671, value.key, format!("{} rejects {fault}", chart(release)))
         .label("Helm stops because of this")
         .help(format!("Nothing is installed or upgraded. {advice}"))
         .key(&value.path)

@@ -158,7 +158,7 @@ impl<'m> Update<'m> {
 
         let help = "The server has filled in rollingUpdate, which OnDelete does not allow. Remove it in the same change:";
         let steps = vec![
-            "Write `rollingUpdate: null` beside the type.".into(),
+            "Write `rollingUpdate: null` next to the type.".into(),
             Advice::Apply(node.at, Apply::WithoutRestart),
         ];
         Some(self.refused(&[difference])?.severity(Severity::Warning).help(help).advise(Advice::Steps(steps)))

@@ -59,7 +59,9 @@ fn fewer_brokers(pools: &Pools<'_>, old: &Pool, new: &Pool) -> Option<Finding> {
         ),
     };
     let which = match difference.key {
-        "replicas" => " The highest go, unless strimzi.io/remove-node-ids names others.",
+        "replicas" => {
+            " The brokers with the highest ids are removed, unless strimzi.io/remove-node-ids names others."
+        }
         _ => "",
     };
     let look_up = format!(

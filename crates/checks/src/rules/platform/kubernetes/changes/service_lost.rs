@@ -102,7 +102,7 @@ fn still_asked<'m>(cx: &OneChange<'m>, connection: &Connection<'_>) -> Option<&'
 
 fn finding(loss: &str, client: &str, place: &Text) -> Finding {
     Finding::at(Code::KL972, place.slice(), format!("{loss}, which locks out the client {client}"))
-        .label("still asks it")
+        .label("still connects to it")
         .help("The client finds no broker when it starts again.")
         .advise("Keep the Service as it was until all clients have another address.")
         .key("bootstrap.servers")

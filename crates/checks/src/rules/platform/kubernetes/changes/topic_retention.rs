@@ -79,7 +79,7 @@ fn at_key(old: Side<'_>, new: Side<'_>, key: &str, was: &str, message: String) -
 
 fn kafka_deletes(lost: &str) -> String {
     format!(
-        "Soon after this is applied, Kafka deletes {lost}, for good. Keep the old value until no consumer \
-         needs these messages."
+        "Soon after this is applied, Kafka deletes {lost}, permanently. Keep the old value until no \
+         consumer needs these messages."
     )
 }

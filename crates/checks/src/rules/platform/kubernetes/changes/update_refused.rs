@@ -155,7 +155,7 @@ fn in_names<'m>(
             key: "order",
             place: &is.name,
             text: format!("the claim template {} now comes before {}", is.name, was.name),
-            label: "the order counts".to_owned(),
+            label: "the order matters".to_owned(),
         }));
     }
     all

@@ -83,14 +83,14 @@ fn removed_pool(pools: &Pools<'_>, pool: &Pool) -> Option<Finding> {
     } else {
         let (kubectl, pool) = (kubectl(&pools.cluster.object), object_name(name.as_str()));
         Advice::from("Empty the pool first:").then(Advice::Steps(vec![
-            format!("Keep {name} in the files, beside any new pool.").into(),
+            format!("Keep {name} in the files, alongside any new pool.").into(),
             explained(format!("To look up its ids, run `{kubectl} get kafkanodepool {pool}`.")).into(),
             pools.empty_brokers("these brokers"),
             "Set its replicas to 0, and remove it when its pods are gone.".into(),
         ]))
     };
 
-    let help = format!("Its pods go with it, and {}.", fate(pool.deletes_claims()));
+    let help = format!("Its pods are deleted with it, and {}.", fate(pool.deletes_claims()));
     Some(
         finding
             .severity(severity(is_controller || pool.deletes_claims()))
@@ -153,9 +153,9 @@ fn empty_volume(pools: &Pools<'_>, id: u32) -> Advice {
     let describe = pools.tools.run(Task::command("log-dirs", "--describe"));
 
     Advice::from("Empty the volume first:").then(Advice::Steps(vec![
-        "Keep it in the files, beside any new volume.".into(),
+        "Keep it in the files, alongside any new volume.".into(),
         pools.or_reassign(rebalance, "whose log_dirs are on other volumes"),
-        describe.then(format!("Only go on if /var/lib/kafka/data-{id} has no partition on any broker.")),
+        describe.then(format!("Only continue if /var/lib/kafka/data-{id} has no partition on any broker.")),
         "Remove the volume.".into(),
     ]))
 }

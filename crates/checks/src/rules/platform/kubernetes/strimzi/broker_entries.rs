@@ -37,9 +37,11 @@ fn for_other_ids(cx: &Context<'_>, cluster: &StrimziCluster, listener: &StrimziL
         cluster.name,
         describe(&ids)
     );
-    let finding = Finding::at(Code::KL631, stray.written.slice(), message)
-        .label("no broker gets this id")
-        .help("Strimzi ignores the entry, with its host and port. Write the node ids: the names of the brokers' pods end in them.");
+    let finding =
+        Finding::at(Code::KL631, stray.written.slice(), message).label("no broker has this id").help(
+            "Use the brokers' node ids, which are the numbers at the end of their pod names. Strimzi \
+             ignores this entry, including its host and port.",
+        );
     Some(finding.key("listeners"))
 }
 

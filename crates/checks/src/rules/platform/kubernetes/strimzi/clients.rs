@@ -57,9 +57,16 @@ pub(crate) fn of_pods(cx: &OneCluster<'_>, out: &mut Sink) {
         let message =
             format!("{caller} uses {speaks}, but the listener on port {port} of {name} expects {wanted}");
         let finding = Finding::at(Code::KL803, setting.map_or(connection.asked, |s| s.place()), message)
-            .label(if setting.is_some() { "decides the client's protocol" } else { "without a setting for the protocol" })
-            .related_text(&listener.port, "the listener that answers")
-            .help(format!("The broker cannot read its requests and closes each connection. Let {caller} speak {wanted}, or use the port of another listener."));
+            .label(if setting.is_some() {
+                "sets the client's protocol"
+            } else {
+                "no security protocol is set for this connection"
+            })
+            .related_text(&listener.port, "the listener on that port")
+            .help(format!(
+                "Configure {caller} to use {wanted}, or use the port of another listener. The broker cannot \
+                 read the client's requests, and closes every connection."
+            ));
         out.push(finding.severity(Severity::Warning).key(connection.key));
     }
 }
@@ -84,11 +91,15 @@ fn other_name(cx: &WholeRun<'_>, client: &StrimziClient, cluster: &StrimziCluste
     let is_free =
         cluster.is_final && !is_defined(cx, cx.model.node(cluster.node)?.process?.deployment, &service);
     (is_there && is_free && !name.contains(['$', '{'])).then(|| {
-        let message = format!("the cluster in the namespace {space} is called {name}, not {}", client.cluster);
+        let message =
+            format!("the cluster in the namespace {space} is called {name}, not {}", client.cluster);
         Finding::at(Code::KL801, client.address.slice(), message)
             .label("no Service has this name")
             .related_text(&cluster.name, "Strimzi names its Services after this")
-            .help(format!("The program stops, or keeps trying: `No resolvable bootstrap urls`. Write {name}-kafka-bootstrap."))
+            .help(format!(
+                "Use the Service {name}-kafka-bootstrap. Otherwise the client exits or keeps retrying with \
+                 `No resolvable bootstrap urls`."
+            ))
             .key("bootstrap.servers")
     })
 }
@@ -114,19 +125,20 @@ fn closed_port(
 ) -> Finding {
     let (cluster, port) = (&client.cluster, client.port);
     let label = match external {
-        Some(_) => "only listeners of the type internal are behind this Service",
-        None if port == REPLICATION => "only for the brokers themselves, with their own certificates",
+        Some(_) => "this Service only exposes listeners of type internal",
+        None if port == REPLICATION => "reserved for traffic between brokers",
         None => "no listener has this port",
     };
     let message = format!("{cluster} has no listener for clients at {}", client.address);
     let mut finding = Finding::at(Code::KL801, client.address.slice(), message).label(label).help(
-        "The program keeps trying to connect. Use the port of a listener with the type internal, or add one to spec.kafka.listeners.",
+        "Use the port of a listener of type internal, or add one to spec.kafka.listeners. Until then, the \
+         client cannot connect.",
     );
     for listener in listeners.iter().filter(|listener| listener.is_internal()) {
         let speaks = if listener.has_tls { "with" } else { "without" };
         finding = finding.related_text(&listener.port, format!("an internal listener {speaks} TLS"));
     }
-    finding.related_if(external.map(|listener| &listener.port), "has a Service of its own")
+    finding.related_if(external.map(|listener| &listener.port), "exposed through a different Service")
 }
 
 fn misfit(
@@ -136,58 +148,68 @@ fn misfit(
     listener: &StrimziListener,
 ) -> Option<Finding> {
     let name = &resource.name;
-    let there = format!("the listener at port {} of {}", client.port, client.cluster);
+    let there = format!("the listener on port {} of {}", client.port, client.cluster);
     let at = |place: &Text, message: String| {
         // A patch or a chart may change either side.
         Finding::at(Code::KL803, place.slice(), message)
             .severity(Severity::Warning)
-            .related_text(&listener.port, "the listener that answers")
+            .related_text(&listener.port, "the listener on that port")
     };
     if resource.has_tls != listener.has_tls {
         let (message, advice) = match listener.has_tls {
             true => (
-                format!("{name} connects without TLS, but {there} needs it"),
-                "Add spec.tls with the certificate of the cluster, or use a listener without TLS.",
+                format!("{name} connects without TLS, but {there} requires TLS"),
+                "Add spec.tls with the cluster's certificate, or use a listener without TLS.",
             ),
             false => (
-                format!("{name} connects with TLS, but {there} has none"),
+                format!("{name} connects with TLS, but {there} does not use TLS"),
                 "Use a listener with TLS, or remove spec.tls.",
             ),
         };
-        let help = format!("The broker cannot read its requests and closes each connection. {advice}");
-        return Some(at(&client.address, message).label("another protocol").help(help));
+        let help =
+            format!("{advice} The broker cannot read the client's requests, and closes every connection.");
+        return Some(at(&client.address, message).label("protocol mismatch").help(help));
     }
     let is_custom = |kind: &Text| kind.known().is_none_or(|kind| kind == "custom");
     match (&resource.authentication, &listener.authentication) {
         (Some(kind), _) | (_, Some(kind)) if is_custom(kind) => None,
         (None, Some(wanted)) => Some(
-            at(&client.address, format!("{name} does not log in, but {there} demands {}", proof(wanted)))
-                .label("no spec.authentication")
-                .help(format!(
-                    "The broker closes each connection. Add spec.authentication with the type {wanted}."
-                )),
+            at(
+                &client.address,
+                format!("{name} does not authenticate, but {there} requires {}", proof(wanted)),
+            )
+            .label("no spec.authentication")
+            .help(format!(
+                "Add spec.authentication with type {wanted}. Without it, the broker closes every \
+                     connection."
+            )),
         ),
         // A certificate that nobody asks for does no harm as long as everybody may do everything.
         (Some(own), None) if own.as_str() != "tls" || cluster.authorization.is_some() => {
             let effect = match own.as_str() {
                 "tls" => {
-                    "The program is the user ANONYMOUS there, so the rights of its own user do not count."
+                    "On this listener the client is treated as the user ANONYMOUS, so the ACLs of its own \
+                     user do not apply."
                 }
-                _ => "The broker rejects the login.",
+                _ => "The broker rejects the attempt to authenticate.",
             };
             Some(
-                at(own, format!("{name} logs in with {}, but {there} has no authentication", proof(own)))
-                    .label("the listener does not check this")
-                    .help(format!(
-                        "{effect} Add authentication to the listener, or use a listener that has it."
-                    )),
+                at(
+                    own,
+                    format!("{name} authenticates with {}, but {there} has no authentication", proof(own)),
+                )
+                .label("the listener does not check this")
+                .help(format!("Add authentication to the listener, or use a listener that has it. {effect}")),
             )
         }
         // A listener for OAuth may also take PLAIN.
         (Some(own), Some(wanted)) if own.as_str() != wanted.as_str() && wanted.as_str() != "oauth" => Some(
-            at(own, format!("{name} logs in with {}, but {there} demands {}", proof(own), proof(wanted)))
-                .label("another kind of login")
-                .help("The broker rejects the login. Use the same type on both sides."),
+            at(
+                own,
+                format!("{name} authenticates with {}, but {there} requires {}", proof(own), proof(wanted)),
+            )
+            .label("different authentication type")
+            .help("Use the same authentication type on both sides. Otherwise authentication fails."),
         ),
         _ => None,
     }

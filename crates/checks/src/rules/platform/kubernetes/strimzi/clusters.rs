@@ -102,7 +102,7 @@ fn copies_of_worker(cluster: &StrimziCluster, pools: &[&Pool], worker: &StrimziW
         format!("{} creates topics with {} replicas, but {name} has only {has}", worker.name, number(value)?);
     let keys: Vec<&str> = too_high.iter().map(|(key, _)| key.as_str()).collect();
     let finding = Finding::at(Code::KL812, value.as_ref().unwrap_or(&worker.name).slice(), message)
-        .label(if value.is_some() { "more copies than brokers" } else { "uses Connect's default" })
+        .label(if value.is_some() { "more replicas than brokers" } else { "uses Connect's default" })
         .help(format!(
             "Kafka does not create them, and the worker stops. In spec.config, set {} to {brokers}.",
             join_names(&keys)
@@ -123,14 +123,14 @@ fn dropped(cluster: &StrimziCluster, versions: VersionSet) -> Option<Finding> {
         format!("Strimzi ignores {first} in the configuration of {name}"),
     )
     .severity(cost::severity(is_costly))
-    .label("never reaches Kafka")
+    .label("not passed to Kafka")
     .help(
-        "Strimzi manages listeners, logins, roles, ids and folders itself. Remove the setting. \
-                 Listeners and their addresses go in spec.kafka.listeners.",
+        "Remove the setting: Strimzi manages listeners, authentication, roles, the quorum, ids and data \
+         directories itself. Configure listeners and their addresses in spec.kafka.listeners.",
     )
     .key(first.as_str());
     for key in keys {
-        finding = finding.related_text(key, "ignored, too");
+        finding = finding.related_text(key, "also ignored");
     }
     Some(finding)
 }
@@ -165,13 +165,13 @@ fn copies(cx: &Context<'_>, cluster: &StrimziCluster, pools: &[&Pool]) -> Option
     let has = count(usize::try_from(brokers).ok()?, "broker");
     let message = format!("{key} is {value}, but {} has only {has}", cluster.name);
     let mut finding = Finding::at(Code::KL310, value.slice(), message)
-        .label("more copies than brokers")
-        .help("Strimzi neither creates nor changes the cluster.")
+        .label("more replicas than brokers")
+        .help("Strimzi will not create or update the cluster.")
         .advise(lowered.advice_after("Unless you add brokers,"))
         .harm(Harm::Rejected)
         .key(key.as_str());
     for (_, value) in others {
-        finding = finding.related_text(value, "the same here");
+        finding = finding.related_text(value, "also too high");
     }
     Some(finding)
 }
@@ -211,14 +211,20 @@ fn copies_of_topics(cluster: &StrimziCluster, pools: &[&Pool], created: &[&Topic
         message += &format!("; that is not enough for {} either", join_names(&others));
     }
     let finding = Finding::at(Code::KL310, replicas.slice(), message)
-        .label("more copies than brokers")
-        .help(format!("Strimzi cannot create the topic, and its resource never gets ready. Set replicas to {brokers}, or add brokers."))
-        .precaution("If the topic exists, bring its brokers back instead: fewer replicas are fewer copies.")
+        .label("more replicas than brokers")
+        .help(format!(
+            "Set replicas to {brokers}, or add brokers. Otherwise Strimzi cannot create the topic, and the \
+             KafkaTopic never becomes ready."
+        ))
+        .precaution(
+            "If the topic already exists, restore the missing brokers instead: fewer replicas mean less \
+             redundancy.",
+        )
         .topics(places)
         .shared_cause(format!("the cluster has only {has}, which is not enough for the replicas of"), None)
         .fix_if(fix)
         .key("replicas");
-    Some(all.fold(finding, |finding, (_, replicas)| finding.related_text(replicas, "the same here")))
+    Some(all.fold(finding, |finding, (_, replicas)| finding.related_text(replicas, "also too high")))
 }
 
 /// Users with ACLs in a cluster that does not check any.
@@ -230,7 +236,7 @@ fn acls_without_authorization(cluster: &StrimziCluster, created: &[&TopicOrUser]
     let (user, acls) = created.iter().find_map(|user| Some((user.name.as_str(), user.acls.as_ref()?)))?;
     let message = format!("the user {user} has ACLs, but {} has no authorization", cluster.name);
     let finding = Finding::at(Code::KL721, acls.slice(), message)
-        .label("nothing checks these rights")
+        .label("these ACLs are not enforced")
         .related_text(&cluster.name, "has no spec.kafka.authorization")
         .help(
             "Anyone who can connect has full access. Add `authorization: {type: simple}` to \
@@ -255,10 +261,10 @@ fn single_copy(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
 
     let message = format!("min.insync.replicas is {wanted}, but {FACTOR} is only 1 by default");
     let finding = Finding::at(Code::KL311, value.slice(), message)
-        .label("more than a new topic has")
+        .label("more than the replicas of a new topic")
         .help(format!(
-            "By default, new topics get a single copy, and up to Kafka 3.6 they reject writes with acks=all. \
-             Set {FACTOR} to {}.",
+            "Set {FACTOR} to {}. Otherwise new topics get a single replica by default, and in Kafka 3.6 and \
+             earlier they reject writes with acks=all.",
             brokers.min(wanted + 1)
         ))
         .severity(Severity::Warning)
@@ -324,8 +330,8 @@ fn role_without_replicas(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Fi
 
     let message = format!("{} has no {role}, because no node pool with that role has replicas", cluster.name);
     let finding = Finding::at(Code::KL632, replicas.slice(), message)
-        .label("an empty pool does not count")
-        .help("Strimzi neither creates nor changes the cluster. Give the pool at least one replica.")
+        .label("this pool has no nodes")
+        .help("Strimzi will not create or update the cluster. Give the pool at least one replica.")
         .precaution("If the cluster has data, use the number that it runs with.");
     Some(finding.key("replicas"))
 }
@@ -396,10 +402,12 @@ fn controllers_with_zookeeper(cluster: &StrimziCluster, pools: &[&Pool]) -> Opti
         .label("only allowed with KRaft")
         .related_text(cluster.mode.as_ref().unwrap_or(&cluster.name), "KRaft is not switched on")
         .help(
-            "Strimzi neither creates nor changes the cluster. Leave out the controllers until you migrate, or \
+            "Strimzi will not create or update the cluster. Leave out the controllers until you migrate, or \
              start the migration with a pool of their own and the annotation strimzi.io/kraft: migration.",
         )
-        .precaution("If the controllers already run, keep them, and copy the annotation from the running cluster.");
+        .precaution(
+            "If the controllers already run, keep them, and copy the annotation from the running cluster.",
+        );
     Some(finding.key("roles"))
 }
 

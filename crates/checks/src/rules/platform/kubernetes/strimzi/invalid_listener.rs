@@ -41,7 +41,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             let message = format!("the listener {name} of {} {what}", cluster.name);
             let mut finding = Finding::at(Code::KL643, place.slice(), message)
                 .label("refused by Strimzi")
-                .help(format!("Strimzi neither creates nor changes the cluster. {advice}"))
+                .help(format!("Strimzi will not create or update the cluster. {advice}"))
                 .harm(Harm::Rejected)
                 .key("listeners");
             if cluster.is_patched || !is_certain {
@@ -95,7 +95,7 @@ fn in_hosts<'m>(
     let hosts = hosts_of(cx, cluster, listener)?;
     if !hosts.has_bootstrap {
         let advice = "Set configuration.bootstrap.host.";
-        return Some(((&listener.kind, "has no host for the first connection".into(), advice.into()), true));
+        return Some(((&listener.kind, "has no bootstrap host".into(), advice.into()), true));
     }
     if hosts.has_template {
         return None;
@@ -134,7 +134,7 @@ fn in_type(listener: &StrimziListener) -> Option<Fault<'_>> {
         && let Some(place) = needs_tls
     {
         let what = if place.as_str() == "tls" {
-            "has a login by certificate, but no TLS"
+            "uses certificate authentication, but no TLS"
         } else {
             "needs TLS because of its type"
         };

@@ -31,7 +31,7 @@ fn missing_field(gap: &StorageGap) -> Finding {
     };
     Finding::new(Code::KL632, gap.place, format!("the node pool {} has {what}", gap.pool))
         .label("refused by Strimzi")
-        .help(format!("Strimzi neither creates nor changes the cluster. {advice}"))
+        .help(format!("Strimzi will not create or update the cluster. {advice}"))
         .precaution("If the pool has data, use the ids and sizes of its claims.")
 }
 

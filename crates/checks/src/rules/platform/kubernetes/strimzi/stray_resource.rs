@@ -37,13 +37,14 @@ fn is_meant_for(resource: &TopicOrUser, cluster: &StrimziCluster) -> bool {
 
 fn finding(resource: &TopicOrUser, cluster: &StrimziCluster) -> Finding {
     let (own, label, name) = (&resource.name, &resource.cluster, &cluster.name);
-    let message = format!("{own} is labelled for the cluster {label}, but the cluster here is called {name}");
+    let message =
+        format!("{own} is labelled for the cluster {label}, but the cluster in these files is called {name}");
     Finding::at(Code::KL631, label.slice(), message)
         .label("no cluster here has this name")
         .related_text(name, "the name of the cluster")
         .help(format!(
-            "Strimzi only creates the topics and users that have the name of their cluster in this label. \
-             Set it to {name}."
+            "Set the strimzi.io/cluster label to {name}. Strimzi only creates topics and users whose label \
+             matches the name of the cluster."
         ))
         .key(format!("{own} strimzi.io/cluster"))
 }

@@ -129,7 +129,7 @@ fn lacks_kafka(installed: &str, release: Release, wanted: &Wanted<'_>) -> Option
     let finding = Finding::at(Code::KL676, wanted.place.slice(), message)
         .label("not supported")
         .help(format!(
-            "It only runs Kafka {supported}, so it neither creates nor changes the cluster. {advice}"
+            "It only runs Kafka {supported}, so it will not create or update the cluster. {advice}"
         ))
         .key("version");
     Some(finding)
@@ -159,10 +159,19 @@ fn refusal(cluster: &StrimziCluster, releases: impl Iterator<Item = Release>, wh
         );
     }
     let has_controllers = cluster.pools.iter().any(|pool| pool.role("controller").is_some());
-    (cluster.needs_zookeeper() && !has_controllers && !releases.iter().any(|one| one.has_zookeeper())).then(|| {
-        Finding::at(Code::KL676, cluster.name.slice(), format!("{} uses ZooKeeper, which {who} lacks", cluster.name))
+    (cluster.needs_zookeeper() && !has_controllers && !releases.iter().any(|one| one.has_zookeeper())).then(
+        || {
+            Finding::at(
+                Code::KL676,
+                cluster.name.slice(),
+                format!("{} uses ZooKeeper, which {who} does not support", cluster.name),
+            )
             .label("has spec.zookeeper, and no controllers")
             .key("zookeeper")
-            .help("Strimzi neither creates nor changes the cluster. If it has data, migrate it to KRaft with Strimzi 0.45 and Kafka 3.9 first. For a new cluster, use node pools with controllers.")
-    })
+            .help(
+                "Strimzi will not create or update the cluster. If it has data, migrate it to KRaft with \
+                 Strimzi 0.45 and Kafka 3.9 first. For a new cluster, use node pools with controllers.",
+            )
+        },
+    )
 }

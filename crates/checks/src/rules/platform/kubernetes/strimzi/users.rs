@@ -41,7 +41,7 @@ fn without_certificates(cluster: &StrimziCluster, listeners: &[StrimziListener])
     );
     let finding = Finding::at(Code::KL705, user.slice(), message)
         .label("nobody has this name")
-        .related_text(login, "users log in with a password")
+        .related_text(login, "users authenticate with a password")
         .help(format!("This user has no special rights. With SCRAM, the name has no prefix: write {name}."))
         .key("super.users");
     Some(finding)
@@ -76,18 +76,18 @@ fn anonymous(
         return None;
     }
     let message = format!(
-        "programs at port {} of {} are the user ANONYMOUS, who has no rights",
+        "clients on port {} of {} are treated as the user ANONYMOUS, who has no permissions",
         client.port, client.cluster
     );
     let finding = Finding::at(Code::KL719, client.address.slice(), message)
-            .severity(Severity::Warning)
-            .label("does not log in here")
-            .related_text(&listener.port, "a listener without authentication")
-            .related_text(kind, "applies to all listeners")
-            .help(
-                "The brokers deny every request (TopicAuthorizationException). Use a listener with authentication, and give the program \
-                 a KafkaUser with ACLs.",
-            )
-            .key("authorization");
+        .severity(Severity::Warning)
+        .label("does not authenticate here")
+        .related_text(&listener.port, "a listener without authentication")
+        .related_text(kind, "applies to all listeners")
+        .help(
+            "The brokers deny every request (TopicAuthorizationException). Use a listener with \
+                 authentication, and give the client a KafkaUser with ACLs.",
+        )
+        .key("authorization");
     Some(finding)
 }
