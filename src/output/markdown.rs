@@ -74,7 +74,7 @@ pub(super) fn write(report: &Report, invocation: &Invocation, out: &mut dyn io::
     if left_out > 0 {
         let (are, room) = if left_out == 1 { ("is", "it") } else { ("are", "them") };
         text.push_str(&format!(
-            "\n**{} {are} left out here**: a comment has no room for {room}.\n",
+            "\n**{} {are} not shown**: a comment has no room for {room}.\n",
             count(left_out, "more finding")
         ));
     }
@@ -231,7 +231,7 @@ mod tests {
              - `host1/compose.yml:4:22`: kafka-1\n  \
              - `host2/server.properties:2:9`: kafka-2\n  \
              <details><summary>What to do</summary>Give each node an id of its own.</details>\n\n\
-             Checked 2 files. No Kafka node could be read from these files, so no cluster was checked.\n"
+             Checked 2 files. No cluster was checked, because kraftlint could not read any Kafka node from these files.\n"
         );
     }
 
@@ -239,7 +239,7 @@ mod tests {
     fn a_run_without_nodes_says_so() {
         assert_eq!(
             render(&Report::default(), Format::Markdown),
-            "### kraftlint: no findings\n\nChecked 0 files. No Kafka node could be read from these files, so no cluster was checked.\n"
+            "### kraftlint: no findings\n\nChecked 0 files. No cluster was checked, because kraftlint could not read any Kafka node from these files.\n"
         );
     }
 
@@ -268,7 +268,7 @@ mod tests {
         assert!(text.len() < 65_536 && text.len() > 60_000, "{}", text.len());
         let told = text.lines().filter(|l| l.starts_with("- ")).count();
         assert!(
-            text.contains(&format!("**{} more findings are left out here**", 100 - told)),
+            text.contains(&format!("**{} more findings are not shown**", 100 - told)),
             "{told} of 100 are told"
         );
         assert!(text.starts_with("### kraftlint: 100 errors\n") && text.contains("\nChecked 2 files."));

@@ -59,12 +59,13 @@ fn folder_for(cluster: &str, taken: &mut HashSet<String>) -> String {
 
 fn preamble(commands: &StateCommands, cluster: &str, folder: &str) -> Vec<String> {
     let preamble = &commands.preamble;
-    let mut lines =
-        vec![format!("# Saves the state of the cluster \"{cluster}\" in {folder}. The tools only read.")];
+    let mut lines = vec![format!(
+        "# Saves the state of the cluster \"{cluster}\" in {folder}. These commands change nothing in the cluster."
+    )];
     lines.extend(preamble.notes.iter().map(|note| format!("# {note}")));
 
     if !preamble.blanks.is_empty() {
-        lines.push("# First, supply what the files do not say, with `export NAME=value`:".to_owned());
+        lines.push("# First, set the values that are not in the files, with `export NAME=value`:".to_owned());
     }
     for Blank { variable, meaning } in &preamble.blanks {
         lines.push(format!(": \"${{{variable}:?export it with {meaning}}}\""));

@@ -26,6 +26,7 @@ mod saved_nodes;
 
 mod setup_scripts;
 
+mod example_variables;
 mod project_names;
 mod release;
 mod start_environments;

@@ -7,7 +7,7 @@ use model::caveats::Extent;
 use model::doubts::{About, Cause, Doubt, Target};
 use reading::compose::Problem;
 
-const EXCERPT: &str = "only a part of its file is shown";
+const EXCERPT: &str = "only part of its file is shown";
 
 fn extent(reader: &Reader<'_>, file: FileId) -> Option<Extent> {
     Some(reader.options.caveats.files.get(reader.sources.name(file))?.extent)

@@ -6,9 +6,9 @@ use crate::saved_nodes::Homes;
 use crate::shared::names::Names;
 use crate::shared::prelude::*;
 use crate::{
-    application, commands, container, deploy_effects, discover, doubts, group, host, node_inputs,
-    overlooked_nodes, partial_input, project_names, referenced_paths, release, saved_state, select,
-    setup_scripts, size_limits, start_environments, test_data, unknown_variables, unread,
+    application, commands, container, deploy_effects, discover, doubts, example_variables, group, host,
+    node_inputs, overlooked_nodes, partial_input, project_names, referenced_paths, release, saved_state,
+    select, setup_scripts, size_limits, start_environments, test_data, unknown_variables, unread,
 };
 use model::finished::{Finished, View};
 use model::{Loaded, Places};
@@ -114,6 +114,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     // The commands that start a project on a host are only known once it has its name.
     start_environments::add(&reader, &mut model);
     unknown_variables::add_unknown_variables(&reader.sources, &mut model);
+    example_variables::add(&reader, &mut model);
     if options.is_for_plan {
         platform::base_images::collect(&mut reader, &mut model, &found.files);
         // No rule reads the inputs, so files that only this phase opens are not added to the sources.

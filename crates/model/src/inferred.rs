@@ -54,6 +54,8 @@ pub struct Inferred {
     pub built_elsewhere: HashSet<crate::ProcessRef>,
     /// The base images of each node's image, if they are also built from these files. Only collected for a plan.
     pub base_images: HashMap<NodeRef, Vec<(Text, Build)>>,
+    /// The places where a node uses a variable that has no value because `.env` is missing, each with the example file that sets it.
+    pub set_in_examples: HashMap<NodeRef, Vec<(Span, String)>>,
     /// The different ways in which the Compose files are started.
     pub stages: crate::stage::Stages,
     /// How scripts, units and pipelines start each Compose project, and what their commands do to its disks.

@@ -212,11 +212,7 @@ impl<'r> Page<'r> {
             let places = spans.map(|span| self.controls.place(text(&self.views.place(span)), span));
             let more = fault.others.len().saturating_sub(MOST_PLACES);
             let more = if more > 0 { format!(" and {more} more") } else { String::new() };
-            writeln!(
-                out,
-                "<p class=\"dim\">The same at {}{more}</p>",
-                places.collect::<Vec<_>>().join(", ")
-            )?;
+            writeln!(out, "<p class=\"dim\">Also at {}{more}</p>", places.collect::<Vec<_>>().join(", "))?;
         }
         if !d.help.is_empty() {
             writeln!(out, "<div class=\"help\">{}</div>", as_html(&fault.help(names), "\n", text, prose))?;

@@ -284,8 +284,8 @@ fn missing_voters(cluster: &Cluster) -> Vec<Card> {
     let card = |voter: &String| Card {
         kind: Kind::MissingVoter,
         title: mask::mask_lines(voter).into_owned(),
-        brief: "no node here".to_owned(),
-        lines: vec!["a voter without a node here".to_owned()],
+        brief: "not in the files".to_owned(),
+        lines: vec!["a voter that is not in these files".to_owned()],
         ..Card::default()
     };
     voters.into_iter().filter(is_missing).map(card).collect()

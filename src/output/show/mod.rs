@@ -112,7 +112,7 @@ impl Page<'_, '_> {
         screen.gap();
         checklist.tolerance.iter().for_each(|line| screen.beside("  ", line));
         for line in &cluster.evidence {
-            screen.beside("  ", &format!("Why these nodes: {}.", plain(line)));
+            screen.beside("  ", &format!("Grouped this way because {}.", plain(line)));
         }
         for doubt in &cluster.doubts {
             let subject = doubt.subject.as_ref().map(|subject| format!(" ({subject})")).unwrap_or_default();
@@ -195,7 +195,7 @@ impl Page<'_, '_> {
     }
 }
 
-/// `connects to kafka:9094 with SASL_SSL and PLAIN as ann, listener EXTERNAL of kafka (PLAINTEXT), then to localhost:19094`.
+/// `connects to kafka:9094 with SASL_SSL and PLAIN as ann, reaches listener EXTERNAL of kafka (PLAINTEXT), then to the advertised localhost:19094`.
 pub(super) fn route(connection: &Connection, names: &Names<'_>) -> String {
     let part = |before: &str, text: Option<&str>, after: &str| {
         text.map_or_else(String::new, |text| format!("{before}{text}{after}"))
@@ -216,9 +216,9 @@ pub(super) fn route(connection: &Connection, names: &Names<'_>) -> String {
         part(" with ", speaks, ""),
         part(" and ", mechanism, ""),
         part(" as ", connection.user.as_deref(), ""),
-        part(", listener ", answer.as_deref(), ""),
+        part(", reaches listener ", answer.as_deref(), ""),
         part(" (", connection.protocol.as_deref(), ")"),
-        part(", then to ", sent_to.as_deref(), ""),
+        part(", then to the advertised ", sent_to.as_deref(), ""),
     ]
     .concat()
 }
@@ -253,8 +253,8 @@ fn release(evidence: &Evidence) -> String {
         "tag" => format!("image tag {text}"),
         "dockerfile" => format!("built from {text}"),
         "image" => format!("image {text}"),
-        "cluster" => format!("like {text}"),
-        "path" => format!("named as {text}"),
+        "cluster" => format!("same as {text}"),
+        "path" => format!("from the name {text}"),
         "setting" => format!("{text} is set"),
         _ => text.clone(),
     };

@@ -35,7 +35,7 @@ pub(super) fn describe<'r>(
         let set_at = places(own.iter().filter_map(|(_, origin)| origin.place), views);
         let replaced = places(own.iter().flat_map(|(_, origin)| origin.overrides).copied(), views);
         for (lead, places) in
-            [(" ", set_at), (", instead of ", replaced)].iter().filter(|(_, places)| !places.is_empty())
+            [(" ", set_at), (", overrides ", replaced)].iter().filter(|(_, places)| !places.is_empty())
         {
             text.extend([lead, places.as_str()]);
         }

@@ -106,7 +106,7 @@ fn release(standing: &Standing<'_>) -> String {
         return releases;
     }
     let has = if variables.len() == 1 { "has" } else { "have" };
-    format!("{releases}, as {} {has} no value", plain(&join_names(&variables)))
+    format!("{releases}, because {} {has} no value", plain(&join_names(&variables)))
 }
 
 /// Kafka 4 has no ZooKeeper mode, so it is only named if nothing else is possible.
@@ -229,7 +229,10 @@ impl Writer<'_, '_> {
     }
 
     fn row_of_file(&self, gap: usize) -> Option<Row> {
-        Some(gap_row(format!("{} may add nodes, or change their settings", self.other_file(gap)?), vec![gap]))
+        Some(gap_row(
+            format!("{} was not checked, and may add nodes or change their settings", self.other_file(gap)?),
+            vec![gap],
+        ))
     }
 
     /// One row for the checks that lack the same, unless the verdict has `said` that.

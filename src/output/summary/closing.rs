@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 
 use super::overview::{MOST_CLUSTERS, Summary};
-use super::totals::Counts;
 use super::{Depth, Reader, terminal};
 use crate::invocation::Invocation;
 use crate::output::full::sections::Fault;
@@ -13,8 +12,7 @@ use crate::output::{BOLD, Options, count};
 use engine::diagnostic::{Code, Diagnostic, Effect, Safety, Severity};
 use engine::report::{Report, forecast};
 
-const ADD_NODES: &str =
-    "To check a cluster too, add the folder with its nodes to the command. --show-files lists what was read.";
+const ADD_NODES: &str = "To check a cluster, pass the folder that contains its configuration. Add --show-files to see which files were read.";
 
 const SEE_BASELINE: &str = " Add --no-baseline to see what the baseline hides.";
 
@@ -100,7 +98,7 @@ fn clusters(summary: &Summary<'_>, report: &Report, invocation: &Invocation, scr
     if report.cluster_count() > MOST_CLUSTERS {
         screen.paragraph(&format!("Run {} to see all {} clusters.", show(), report.cluster_count()));
     } else if report.cluster_count() > 1 && report.clusters.iter().any(|cluster| cluster.nodes.len() > 1) {
-        screen.paragraph(&format!("Run {} to see the six checks of each cluster.", show()));
+        screen.paragraph(&format!("Run {} to see the checks for each cluster.", show()));
     }
 
     let is_short = matches!(summary.clusters.as_slice(), [only] if only.rows.is_empty());
@@ -124,22 +122,19 @@ pub(crate) fn is_about_harm(finding: &Diagnostic) -> bool {
     finding.effect == Effect::DataAtRisk || finding.code.is_about_change()
 }
 
-/// It follows the count. The command also applies the fixes of hints, which its preview shows.
+/// How many of the printed findings have a fix with this `safety`, and the option that previews it.
 fn fixes(run: Run, safety: Safety, shown: &[&Fault<'_>]) -> Option<String> {
-    let fixable = Counts::of(shown.iter().copied().filter(|fault| fault.fix() == Some(safety)));
-    let number = fixable.errors + fixable.warnings + fixable.hints;
+    let number = shown.iter().filter(|fault| fault.fix() == Some(safety)).count();
     // The safe fixes that are left after `--fix` cannot be applied.
     if number == 0 || safety == Safety::Safe && run.fixed.is_some() {
         return None;
     }
 
-    // The count leaves out hints, so a bare number would not fit it.
-    let subject = if fixable.hints == 0 { number.to_string() } else { fixable.describe() };
-    let (has, fix, it) = if number == 1 { ("has a", "fix", "it") } else { ("have", "fixes", "them") };
+    let (fix_is, it) = if number == 1 { ("fix is", "it") } else { ("fixes are", "them") };
     Some(if safety == Safety::Safe {
-        format!("{subject} {has} safe {fix}. Preview {it} with --diff, or apply {it} with --fix.")
+        format!("{number} safe {fix_is} available. Preview {it} with --diff, or apply {it} with --fix.")
     } else {
-        format!("{subject} {has} {fix} that may change behaviour. Preview {it} with --diff --unsafe-fixes.")
+        format!("{number} unsafe {fix_is} available. Preview {it} with --diff --unsafe-fixes.")
     })
 }
 

@@ -81,7 +81,7 @@ fn in_words(Draft { mut list, verdict, .. }: Draft, notes: &Notes<'_>) -> Checkl
     list.gist = if verdict.unknown.is_empty() {
         list.verdict.clone()
     } else {
-        format!("{}: {}", list.verdict, verdict.unknown)
+        format!("{}, because {}", list.verdict, verdict.unknown)
     };
     let cause = match verdict.gap {
         Some(gap) => notes
@@ -90,7 +90,7 @@ fn in_words(Draft { mut list, verdict, .. }: Draft, notes: &Notes<'_>) -> Checkl
         None => verdict.unknown,
     };
     if !cause.is_empty() {
-        list.verdict.extend([": ", &cause]);
+        list.verdict.extend([", because ", &cause]);
     }
 
     list.rows.iter_mut().for_each(|row| explain_gaps(row, notes));

@@ -9,7 +9,7 @@ use engine::cluster::ClusterRef;
 use engine::diagnostic::supply::{NodeFiles, Step, Supply};
 use engine::diagnostic::{Code, Diagnostic, HelpPart, Remedy, Severity, layout};
 use engine::mention::{Mention, names_in, renamed};
-use engine::report::Report;
+use engine::report::{Report, forecast};
 use engine::rules::join_names;
 use reading::hash::{HashMap, HashSet};
 use reading::jinja;
@@ -25,6 +25,8 @@ enum Advice {
     Supply(Supply),
     /// Values for the variables that the cause names, which may be only this one.
     Values(Option<String>),
+    /// The path of an example file that has the values of a missing `.env`.
+    Example(String),
     /// Sentences for this gap alone, with their mentions.
     Own(String),
 }
@@ -67,6 +69,10 @@ impl Gap {
             Advice::Supply(supply) => (supply.first.map(Step::text).unwrap_or_default(), supply.last_resort),
             Advice::Values(only) => {
                 (format!("Pass --env {}=VALUE or --env-file FILE.", only.as_deref().unwrap_or("NAME")), None)
+            }
+            Advice::Example(file) => {
+                let real = path::child(path::parent(file), ".env");
+                (format!("Copy {file} to {real}, or pass `--env-file {file}`."), None)
             }
             Advice::Own(text) => (text.clone(), None),
         };
@@ -135,12 +141,13 @@ impl Gap {
         Some(match (&self.advice, self.step()) {
             (Advice::Values(Some(_)), _) => "a variable has no value",
             (Advice::Values(None), _) | (_, Some(Step::SetVariables)) => "some variables have no value",
+            (Advice::Example(_), _) => ".env is missing",
             (_, Some(Step::AddMissingFile)) => "a file is missing",
-            (_, Some(Step::PinChartVersion)) => "the version of the chart is not known",
-            (_, Some(Step::FillTemplate | Step::FillText)) => "the settings have placeholders",
-            (_, Some(Step::DescribeImage | Step::NameDockerfile)) => "the image is not known",
+            (_, Some(Step::PinChartVersion)) => "the Helm chart version is not known",
+            (_, Some(Step::FillTemplate | Step::FillText)) => "the settings contain placeholders",
+            (_, Some(Step::DescribeImage | Step::NameDockerfile)) => "it does not know the image",
             _ if self.is_missing_file => "a file is missing",
-            _ if self.other_file.is_some() => "a file was not checked",
+            _ if self.other_file.is_some() => "a related file could not be checked",
             (_, step) if self.is_unread_input || step.is_none() => "some settings are not known",
             _ => return None,
         })
@@ -190,6 +197,8 @@ pub(super) struct Gaps<'r> {
     pub(super) views: Views<'r>,
     by_line: HashMap<(FileId, usize), Vec<usize>>,
     by_cluster: HashMap<ClusterRef, Vec<usize>>,
+    /// The example of `.env` that sets a variable in each line.
+    examples: HashMap<(FileId, usize), &'r str>,
     by_words: HashMap<(String, Advice, Option<Code>), usize>,
 }
 
@@ -212,6 +221,7 @@ impl<'r> Gaps<'r> {
             views: Views::new(&report.sources),
             by_line: HashMap::default(),
             by_cluster: HashMap::default(),
+            examples: examples_by_line(report),
             by_words: HashMap::default(),
         };
         let others =
@@ -304,18 +314,30 @@ impl<'r> Gaps<'r> {
         let variables = if needs_variables { self.variables_at(place) } else { Vec::new() };
         let gap = self.add(match variables.as_slice() {
             [] => self.new_at(place, what, Advice::Supply(supply), names),
-            variables => Gap::of_variables(self.views.line(place), variables),
+            variables => {
+                self.of_example(place).unwrap_or_else(|| Gap::of_variables(self.views.line(place), variables))
+            }
         });
         self.by_line.entry(self.views.sources.line(place)).or_default().push(gap);
         gap
     }
 
     fn new_at(&self, place: Span, cause: &str, advice: Advice, names: &Names<'_>) -> Gap {
+        if let Some(gap) = self.of_example(place) {
+            return gap;
+        }
         let written = self.views.sources.origin(place);
         let text = self.views.sources.text(written);
         let is_harmless = || self.views.secrets.touching(written.file, written.range()).is_empty();
         let placeholder = (is_placeholder(&text) && is_harmless()).then(|| text.into_owned());
         Gap { placeholder, ..Gap::new(self.views.line(place), cause, advice, names) }
+    }
+
+    /// The gap in a line whose variable is only set in an example of `.env`.
+    fn of_example(&self, place: Span) -> Option<Gap> {
+        let advice = Advice::Example((*self.examples.get(&self.views.sources.line(place))?).to_owned());
+        let cause = "some variables have no value, because .env is missing";
+        Some(Gap::new(self.views.line(place), cause, advice, &Names::default()))
     }
 
     fn in_line(&self, place: Span) -> &[usize] {
@@ -335,6 +357,12 @@ impl<'r> Gaps<'r> {
 
     /// The variables of one file are one gap.
     fn add_variables(&mut self, findings: &[&Diagnostic]) -> usize {
+        let of_examples =
+            Option::from_iter(findings.iter().map(|finding| self.of_example(finding.primary.span)));
+        if let Some(gap) = of_examples.and_then(|all: Vec<Gap>| all.into_iter().next()) {
+            return self.add(gap);
+        }
+
         let mut seen = HashSet::default();
         let names = findings.iter().flat_map(|finding| self.variables_of(finding));
         let names = Vec::from_iter(names.filter(|name| seen.insert(name.clone())));
@@ -368,6 +396,11 @@ impl<'r> Gaps<'r> {
     fn variables_at(&self, place: Span) -> Vec<String> {
         variables_in(&self.views.value("image", &self.views.sources.text(place), Some(place)))
     }
+}
+
+fn examples_by_line(report: &Report) -> HashMap<(FileId, usize), &str> {
+    let all = report.clusters.iter().filter_map(forecast).flat_map(|forecast| &forecast.set_in_examples);
+    all.map(|(place, file)| (report.sources.line(*place), file.as_str())).collect()
 }
 
 /// Does it report something that kraftlint does not know? A file that is missing for certain is a fault.

@@ -160,10 +160,10 @@ impl Checklist {
         if self.lead.is_empty() { self.verdict.clone() } else { format!("{}it {}", self.lead, self.verdict) }
     }
 
-    /// `This cluster should form.`
+    /// `This setup should form a cluster.`
     pub(super) fn caption(&self) -> String {
         let this = if self.lead.is_empty() { "This" } else { "this" };
-        format!("{}{this} cluster {}.", self.lead, self.gist)
+        format!("{}{this} setup {}.", self.lead, self.gist)
     }
 }
 

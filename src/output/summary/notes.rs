@@ -94,12 +94,12 @@ impl<'r> Notes<'r> {
     pub(super) fn as_row(&self, at: usize) -> Option<String> {
         let gap = self.gaps.all.get(at)?;
         Some(match gap.step()? {
-            Step::FormatAlike => "not known from this text; format every node with the same id".to_owned(),
+            Step::FormatAlike => "not checked: it is not in this text. Make sure that every node is formatted with the same id.".to_owned(),
             _ if self.reader.wants_last_resort => return None,
             Step::AddFormatScript => {
-                "not in these files; add the script that runs `kafka-storage format`".to_owned()
+                "not checked: it is not in these files. To check it, add the script that runs `kafka-storage format`.".to_owned()
             }
-            Step::AddFormatScriptForId => format!("{}; add the script that runs it", gap.cause),
+            Step::AddFormatScriptForId => format!("not checked: {}. To check it, add the script with that command.", gap.cause),
             _ => return None,
         })
     }
@@ -108,7 +108,8 @@ impl<'r> Notes<'r> {
     pub(super) fn in_place(&self, at: usize, needs_place: bool) -> Option<String> {
         let gap = self.gaps.all.get(at).filter(|_| self.is_in_place(at))?;
         let remedy = (!gap.remedy.is_empty()).then(|| gap.remedy.clone());
-        let last_resort = self.files_to_copy(gap).map(|files| format!("You {}", can_copy(files)));
+        let last_resort =
+            self.files_to_copy(gap).map(|files| format!("To check this, you {}", can_copy(files)));
         Some(
             Vec::from_iter([gap.as_clause(needs_place)].into_iter().chain(remedy).chain(last_resort))
                 .join(" "),
@@ -143,7 +144,7 @@ impl<'r> Notes<'r> {
             let remedy = match *first_use.entry(remedy).or_insert(number) {
                 _ if remedy.is_empty() => String::new(),
                 first if first < number && remedy.len() > SHORT_REMEDY => {
-                    format!(" Do the same as for note {first}.")
+                    format!(" See note {first} for what to do.")
                 }
                 _ => format!(" {remedy}"),
             };
@@ -175,7 +176,11 @@ impl<'r> Notes<'r> {
             .numbered(range.clone())
             .filter_map(|(number, gap)| Some((number, self.files_to_copy(gap)?)))
             .unzip();
-        let lead = if range.len() == 1 { "You".to_owned() } else { format!("For {}, you", called(&numbers)) };
+        let lead = if range.len() == 1 {
+            "To check this, you".to_owned()
+        } else {
+            format!("To resolve {}, you", called(&numbers))
+        };
         Some(format!("{lead} {}", can_copy(files.into_iter().max()?)))
     }
 }

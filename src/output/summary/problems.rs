@@ -48,8 +48,8 @@ impl<'p> Problems<'p> {
         let cause = forecast(self.standing.cluster).and_then(|forecast| forecast.cause).filter(|_| is_first);
         let (causes, others): (Vec<_>, Vec<_>) =
             named.into_iter().partition(|(_, one)| Some(one.code) == cause);
-        rows.splice(..0, by_name("cause", &causes));
-        rows.extend(by_name(if is_first && rows.is_empty() { "found" } else { "also" }, &others));
+        rows.splice(..0, by_name("caused by", &causes));
+        rows.extend(by_name(if is_first && rows.is_empty() { "found" } else { "also found" }, &others));
         rows
     }
 
@@ -174,18 +174,15 @@ impl<'p> Problems<'p> {
         }
         if finding.severity == Severity::Info {
             let is_test_data = layout::options(finding).any(|option| option == ProgramOption::Folder);
-            let why = if is_test_data {
-                "because the file is test data"
-            } else {
-                "and --hints shows where and why"
-            };
-            return format!("{message}; this is only a hint, {why}");
+            let why =
+                if is_test_data { " because the file is test data" } else { ", so add --hints for details" };
+            return format!("{message}; this is only a hint{why}");
         }
 
         let same = self.standing.problems().filter(|fault| fault.first.code == finding.code);
         match same.map(|fault| fault.all().count()).sum() {
             0 | 1 => message,
-            all => format!("{message}; similar problem in {}", count(all - 1, "more place")),
+            all => format!("{message}; a similar problem occurs in {}", count(all - 1, "more place")),
         }
     }
 

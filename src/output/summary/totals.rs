@@ -7,7 +7,8 @@ use engine::report::Report;
 use reading::hash::HashSet;
 use reading::sort::distinct;
 
-const NO_NODES: &str = "No Kafka node could be read from these files, so no cluster was checked.";
+const NO_NODES: &str =
+    "No cluster was checked, because kraftlint could not read any Kafka node from these files.";
 
 /// A fault that several nodes share counts once, as it is printed once.
 #[derive(Default, Clone, Copy)]
@@ -62,18 +63,22 @@ impl Totals {
     /// `Found 1 error in 3 files.` It also says if something was not checked.
     pub(in crate::output) fn found(&self) -> String {
         let files = &self.files;
-        let scope = if self.has_gaps { format!("what could be checked ({files})") } else { files.clone() };
+        let scope =
+            if self.has_gaps { format!("{files} (some parts could not be checked)") } else { files.clone() };
         let new = if self.hidden.is_empty() { "" } else { "new " };
         let found = match self.counts.problems() {
             Some(problems) => format!("Found {problems} in {scope}."),
             None if self.has_bad_cluster => format!(
-                "No errors or warnings to report in {scope}: a hint or an ignored finding does not fail the run, even if it breaks a cluster."
+                "No errors or warnings to report in {scope}. A cluster still has a problem, but its finding is ignored or only a hint."
             ),
-            None if self.is_unchecked => format!("None of the six cluster checks could run on {files}."),
+            None if self.is_unchecked => {
+                format!("kraftlint read {files}, but could not run any of its six cluster checks.")
+            }
             None if !self.has_nodes && self.clients > 0 => {
                 let clients = count(self.clients, "Kafka client");
                 format!("No {new}problems found in the settings of {clients} ({files}).")
             }
+            None if !self.has_nodes && self.has_gaps => return NO_NODES.to_owned(),
             None => format!("No {new}problems found in {scope}."),
         };
         if self.has_nodes { found } else { format!("{found} {NO_NODES}") }

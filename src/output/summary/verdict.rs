@@ -7,7 +7,7 @@ use super::{Depth, Grade, Row};
 use crate::output::{Views, all_of, plain};
 use engine::diagnostic::Code;
 use engine::mention::unmarked;
-use engine::report::{CANNOT_TELL, Fate, Forecast, Reason, forecast};
+use engine::report::{CANNOT_TELL, Fate, Forecast, Reason, Status, forecast};
 
 /// More do not fit into one sentence, so each gets a row.
 const MOST_CONDITIONS: usize = 2;
@@ -111,9 +111,13 @@ pub(super) fn notes_on_releases(standing: &Standing<'_>) -> Vec<Row> {
 
 fn forms(forecast: &Forecast, problems: &mut Problems<'_>, views: &Views<'_>) -> Verdict {
     let (mut verdict, standing) = (Verdict::default(), problems.standing);
-    verdict.add(&forecast.outlook());
+    if let Some(passed) = passed_checks(forecast, standing) {
+        verdict.add_either("passes", "pass");
+        verdict.add(&format!(" the {passed} checks that could run, and "));
+    }
+    verdict.add_either(&forecast.outlook(), &forecast.shared_outlook());
     if standing.problems().any(|fault| fault.first.code == Code::KL642) {
-        verdict.add(" once the download of Kafka is fixed");
+        verdict.add(" once the Kafka download is fixed");
         verdict.add(if forecast.conditions.is_empty() { "" } else { ", and" });
     }
     verdict.add(&match forecast.conditions.len() {
@@ -130,16 +134,22 @@ fn forms(forecast: &Forecast, problems: &mut Problems<'_>, views: &Views<'_>) ->
             verdict.add(", according to the saved files");
         }
         if let Some(operator) = forecast.operator {
-            verdict.add(&format!("; {operator} manages the quorum"));
+            verdict.add(&format!(" ({operator} manages the quorum)"));
         }
     }
     if !forecast.unchecked.is_empty() {
         let needs = forecast.unchecked.iter().map(|(what, place)| format!("{what} ({})", views.line(*place)));
-        verdict.add("; kraftlint does not check ");
-        verdict.add_either("its ", "their ");
-        verdict.add(&all_of(needs));
+        verdict.add_either("; its ", "; their ");
+        verdict.add(&format!("{} were not checked", all_of(needs)));
     }
     verdict
+}
+
+/// How many checks hold, if nothing is wrong and the others could not run. A bare condition would sound like a problem.
+fn passed_checks(forecast: &Forecast, standing: &Standing<'_>) -> Option<usize> {
+    let with = |status| standing.checks().filter(|answer| answer.status == status).count();
+    let is_conditional = standing.grade == Grade::Unknown && !forecast.conditions.is_empty();
+    Some(with(Status::Holds)).filter(|passed| is_conditional && *passed > 1 && with(Status::Unknown) > 0)
 }
 
 fn uses_zookeeper(forecast: &Forecast, problems: &mut Problems<'_>) -> Verdict {
@@ -147,7 +157,7 @@ fn uses_zookeeper(forecast: &Forecast, problems: &mut Problems<'_>) -> Verdict {
     verdict.add_either("uses ZooKeeper", "use ZooKeeper");
     if !verdict.add_objection(", and ", forecast, problems) {
         verdict.add(match problems.standing.grade {
-            Grade::Unknown => "; the broker settings look fine, as far as they are known",
+            Grade::Unknown => "; the broker settings that could be checked look fine",
             _ => "; the broker settings look fine (ZooKeeper itself is not checked)",
         });
     }
@@ -161,7 +171,7 @@ fn with_cause(forecast: &Forecast, problems: &mut Problems<'_>) -> Verdict {
         return verdict;
     }
 
-    verdict.add(&forecast.outlook());
+    verdict.add_either(&forecast.outlook(), &forecast.shared_outlook());
     verdict.add(&forecast.proviso());
     if let Some(Reason::Outcome(why)) = &forecast.reason {
         verdict.add_cause(&plain(&problems.names.shorten(why)));

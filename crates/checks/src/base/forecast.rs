@@ -52,6 +52,8 @@ pub struct Forecast {
     pub inventory: Option<Span>,
     /// Where each node is defined.
     pub places: Vec<Span>,
+    /// The places of variables that have no value because `.env` is missing, each with the example file that sets it.
+    pub set_in_examples: Vec<(Span, String)>,
     /// What still works if nodes fail, in sentences. Only for `show`.
     pub tolerance: Vec<String>,
     /// From what and where each node gets its cluster id, by the node's name. Only for `show`.
@@ -154,18 +156,33 @@ impl Fate {
 }
 
 impl Forecast {
-    /// The fate in words: `will not form`. Good news has "should", because nothing was run.
+    /// The fate in words, to follow the name of the files: `will not form a cluster`. Good news has "should", because nothing was run.
     ///
     /// For an unknown fate, it completes [`CANNOT_TELL`].
     pub fn outlook(&self) -> String {
-        let form = if self.is_single_node || self.uses_zookeeper { "start" } else { "form" };
+        self.outlook_with("form a cluster", "forms a cluster")
+    }
+
+    /// The outlook for several clusters that share one sentence.
+    pub fn shared_outlook(&self) -> String {
+        match self.fate {
+            Fate::StaysAlone | Fate::MayStayAlone => "will form separate one-node clusters".to_owned(),
+            Fate::UnusableIfItForms => "will not be usable, even if they start".to_owned(),
+            _ => self.outlook_with("form their clusters", "forms"),
+        }
+    }
+
+    /// The outlook with these verbs for a quorum of several nodes.
+    fn outlook_with(&self, form: &str, forms: &str) -> String {
+        let only_starts = self.is_single_node || self.uses_zookeeper;
+        let (form, forms) = if only_starts { ("start", "starts") } else { (form, forms) };
         match self.fate {
             Fate::Fails => format!("will not {form}"),
-            Fate::StaysAlone | Fate::MayStayAlone => "will run apart from the other nodes".to_owned(),
+            Fate::StaysAlone | Fate::MayStayAlone => "will form a separate one-node cluster".to_owned(),
             Fate::NodesDoNotStart => "will not start".to_owned(),
             Fate::NodesDoNotJoin => "will not join the rest of the cluster".to_owned(),
-            Fate::Partly => format!("will only partly {form}"),
-            Fate::UnusableIfItForms => format!("will not be usable, even if it {form}s"),
+            Fate::Partly => "will only partly start".to_owned(),
+            Fate::UnusableIfItForms => format!("will not be usable, even if it {forms}"),
             Fate::Unusable => "should start, but will not be usable".to_owned(),
             Fate::MayFail => format!("may fail to {form}"),
             Fate::MayBeUnusable => "should start, but may not be usable".to_owned(),
@@ -187,11 +204,11 @@ impl Forecast {
     /// All of it, for a reader who sees nothing else.
     pub fn sentence(&self) -> String {
         let subject = match self.fate {
-            Fate::NodesDoNotStart | Fate::NodesDoNotJoin => "The part that is in these files".to_owned(),
+            Fate::NodesDoNotStart | Fate::NodesDoNotJoin => "The nodes in these files".to_owned(),
             Fate::Unknown => format!("{CANNOT_TELL}this cluster"),
             _ => "This cluster".to_owned(),
         };
-        let mut text = format!("{subject} {}{}", self.outlook(), self.proviso());
+        let mut text = format!("{subject} {}{}", self.outlook_with("form", "forms"), self.proviso());
         if let Some(Reason::Outcome(why) | Reason::Brief(why) | Reason::Gap { what: why, .. }) = &self.reason
         {
             text.extend([if self.fate == Fate::NeedsImage { ", but " } else { ": " }, why]);

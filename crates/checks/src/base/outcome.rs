@@ -34,7 +34,7 @@ pub(crate) fn does_not_apply(why: &str) -> Judgement {
 }
 
 pub(crate) const USES_ZOOKEEPER: &str = "the brokers use ZooKeeper";
-pub(crate) const OPEN_PORT: &str = "Make sure that it lets all nodes reach the controllers.";
+pub(crate) const OPEN_PORT: &str = "Make sure that all nodes can still reach the controllers.";
 pub(crate) const SINGLE_NODE: &str = "there is only one node";
 
 /// What a check relies on.
@@ -198,7 +198,7 @@ impl<'m> Subject<'m> {
             return missing;
         }
 
-        let what = format!("{node} may get its {key} from outside these files");
+        let what = format!("{node} may get {key} from outside these files");
         match &node.incomplete {
             Some(gap) if supply::is_left_to_operator(node, key) => {
                 Missing::beyond_files(what, gap.span, "Set it in the resource.")

@@ -7,7 +7,7 @@ use model::Clusters;
 use model::connections::audience::{self, Audience};
 use model::spread::{is_on_one_machine, may_be_on_one_machine};
 
-const TEST_DATA: &str = "This is only a hint because the file is test data; to check it as a deployment, pass its folder as PATH.";
+const TEST_DATA: &str = "This is only a hint because the file is test data. To check it as a deployment, run kraftlint on its folder.";
 const ONE_MACHINE: &str =
     "This is only a hint because the cluster runs on one machine; with `--deployment prod`, it is a warning.";
 const ONE_PROJECT: &str = "This is only a hint because the cluster may run on one machine; with `--deployment prod`, it is a warning.";
@@ -53,8 +53,10 @@ impl Stakes<'_> {
             }
         };
         Some(
-            format!("This is only a hint because {reason}; `[severity]` in kraftlint.toml can raise it.")
-                .into(),
+            format!(
+                "This is only a hint because {reason}; you can raise it under `[severity]` in kraftlint.toml."
+            )
+            .into(),
         )
     }
 
@@ -86,7 +88,7 @@ impl Stakes<'_> {
         match widest {
             Audience::Itself => Some("the port is not published, and no broker or client here uses it"),
             Audience::Containers if works_for == Audience::Containers => {
-                Some("no program outside is known to use this listener")
+                Some("no client outside the containers is known to use this listener")
             }
             Audience::Containers | Audience::Outside => None,
         }

@@ -184,7 +184,7 @@ fn by_own_start(
         edited::mark_rewritten(
             reader,
             node,
-            gap(place, "its own start script may change what the variables do"),
+            gap(place, "its custom start script may change how the variables are used"),
         );
         return mount.is_some() || environment.iter().any(|v| variable::names_server(v.name.as_str()));
     };
@@ -202,7 +202,7 @@ fn by_own_start(
         edited::mark_rewritten(
             reader,
             node,
-            gap(start.span, "a condition decides which file Kafka starts with"),
+            gap(start.span, "the file that Kafka starts with depends on a condition"),
         );
     }
     own_start::apply_arguments(node, start);

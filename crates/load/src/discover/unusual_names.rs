@@ -109,7 +109,7 @@ fn note_unfinished(reader: &mut Reader<'_>, path: &str, file: FileId) {
     if lines.iter().any(|line| is_output_of_tool(line.value.as_str())) {
         reader.log.note(path, false, "the output of kafka-configs; --state reads it");
     } else if by_name::is_template(path) || by_name::copy(path).is_some_and(|copy| copy.is_backup) {
-        reader.log.note(path, false, "a copy or template of a Kafka server's settings, by its name");
+        reader.log.note(path, false, "a copy or template of a Kafka server's settings, based on its name");
     } else {
         let why = "this file has the settings of a Kafka server, but also placeholders or other text";
         reader.log.note(path, false, why);

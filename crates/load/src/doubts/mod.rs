@@ -70,7 +70,11 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Cluster
     if let (Err(limit), Some(first)) = (outcome, model.nodes.iter().next()) {
         let nodes = model.nodes.iter().map(|node| Target::Node(node.at));
         doubts.add(Cause::Unread.may_change(Aspect::Settings, first.anchor), nodes);
-        model.left_out.push(beyond(limit, first.anchor, "not all that may change the nodes was read"));
+        model.left_out.push(beyond(
+            limit,
+            first.anchor,
+            "some files that may change the nodes were not read",
+        ));
     }
 
     Inferred::of_mut(model).doubts = doubts;

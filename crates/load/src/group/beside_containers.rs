@@ -29,7 +29,9 @@ pub(super) fn add_to_containers(
         let position = selected.containers.get(&node.anchor.file).and_then(|at| positions.get(at));
         match position.and_then(|position| clusters.get_mut(*position)) {
             Some(cluster) => {
-                cluster.evidence.push(format!("{node} has their voters, though nothing shows that it runs"));
+                cluster
+                    .evidence
+                    .push(format!("{node} lists the same voters, although nothing shows that it is started"));
                 cluster.nodes.push(node.at);
             }
             None => left_over.push(node.at),

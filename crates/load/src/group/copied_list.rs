@@ -16,7 +16,8 @@ pub(super) fn separate(clusters: &mut Vec<Cluster>, model: &Model) {
             continue;
         };
         for nodes in parts {
-            let evidence = vec!["one list of controllers names them, or they have that list".to_owned()];
+            let evidence =
+                vec!["each of these nodes uses the same controller list or appears in it".to_owned()];
             clusters.push(Cluster { nodes, evidence, complete: true, ..Cluster::default() });
         }
     }

@@ -29,7 +29,7 @@ use model::stage::Stage;
 use model::{Cluster, Clusters, Table, quorum};
 use reading::sort::Union;
 
-const ALONE: &str = "no other node shares its quorum";
+const ALONE: &str = "no other node uses the same controllers";
 
 /// The nodes that are only in their clusters by a guess.
 #[derive(Default)]
@@ -60,9 +60,7 @@ pub(crate) fn group(
     );
     if options.one_cluster {
         let all = by_stage(model, std::mem::take(&mut free));
-        clusters.extend(
-            all.map(|(_, nodes)| cluster(nodes, "all nodes are one cluster: --one-cluster".into(), true)),
-        );
+        clusters.extend(all.map(|(_, nodes)| cluster(nodes, "--one-cluster was passed".into(), true)));
     }
     for wanted in options.clusters {
         let inside = |n: &NodeRef| {
@@ -72,7 +70,7 @@ pub(crate) fn group(
         let (nodes, rest): (Vec<_>, Vec<_>) = free.iter().copied().partition(inside);
         free = rest;
         for (stage, nodes) in by_stage(model, nodes) {
-            let mut declared = cluster(nodes, "declared in kraftlint.toml".into(), true);
+            let mut declared = cluster(nodes, "the cluster is declared in kraftlint.toml".into(), true);
             declared.name = match &wanted.name {
                 Some(name) if !stage.is_empty() => path::child(name, stage),
                 name => name.clone().unwrap_or_default(),
@@ -121,7 +119,7 @@ pub(crate) fn group(
         clusters.extend(nodes.first().and_then(member).map(|own| Cluster {
             name: own.cluster.clone(),
             complete: own.is_whole,
-            ..cluster(nodes.to_vec(), "an operator makes them of the same resources".into(), false)
+            ..cluster(nodes.to_vec(), "an operator creates these nodes from the same resources".into(), false)
         }));
     }
     clusters.order_by_key(|c| c.nodes.first().copied());
@@ -443,8 +441,8 @@ impl<'m> Grouper<'m> {
             if !(lacks && whole.len() == part.len()) && self.closes(&whole) {
                 let voters = self.voter_count(&whole);
                 let why = match voters {
-                    1 => format!("the only voter has a node in {scope}"),
-                    n => format!("all {n} voters or bootstrap servers have a node in {scope}"),
+                    1 => format!("the only voter is defined in {scope}"),
+                    n => format!("all {n} controllers that these nodes list are defined in {scope}"),
                 };
                 self.persist(whole, why, true);
             }
@@ -473,7 +471,9 @@ impl<'m> Grouper<'m> {
                     closed.at_address(entry).into_iter().for_each(|alone| whole.take_in(self, alone));
                 }
                 if whole.members.len() > part.len() {
-                    let why = format!("they share voters in {scope}, though not every voter matches a node");
+                    let why = format!(
+                        "these nodes in {scope} have voters in common, although not every voter matches a node"
+                    );
                     self.persist(whole.members, why, true);
                 }
             }
@@ -518,10 +518,12 @@ impl<'m> Grouper<'m> {
             }
             // The remaining nodes keep their group.
             for group in behind {
-                self.persist(group.clone(), format!("they share voters in {scope}"), false);
+                self.persist(group.clone(), format!("these nodes in {scope} have voters in common"), false);
             }
             if whole.len() > 1 {
-                let why = format!("they share voters in {scope}, though not every voter matches a node");
+                let why = format!(
+                    "these nodes in {scope} have voters in common, although not every voter matches a node"
+                );
                 self.persist(whole, why, false);
             }
         }

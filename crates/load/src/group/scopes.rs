@@ -21,7 +21,7 @@ pub(crate) struct Scope<'m> {
 impl fmt::Display for Scope<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.folder {
-            None => f.write_str("one project or file"),
+            None => f.write_str("the same project or file"),
             Some("") => f.write_str("the working directory"),
             Some(folder) => write!(f, "{folder}/"),
         }

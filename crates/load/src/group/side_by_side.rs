@@ -78,9 +78,9 @@ pub(super) fn join(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources
         if nodes(model, cluster).all(is_loose) {
             cluster.evidence.clear();
         }
-        cluster
-            .evidence
-            .push("a guess: nodes that name no controllers belong with those beside them".to_owned());
+        cluster.evidence.push(
+            "nodes that list no controllers are assumed to belong with the nodes next to them".to_owned(),
+        );
         joined.extend(nodes(model, cluster).filter(|node| is_loose(node)).map(|node| node.at));
     }
 

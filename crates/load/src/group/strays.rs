@@ -46,7 +46,7 @@ fn move_to_like_quorum(clusters: &mut Vec<Cluster>, model: &Model, place: &dyn F
                     clusters,
                     [*stray, home],
                     model,
-                    "is beside them, and names the same or nearly the same quorum",
+                    "is next to the other nodes and lists the same or nearly the same voters",
                 );
             }
         }
@@ -75,7 +75,7 @@ fn move_to_same_voter(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sour
                     clusters,
                     [stray, home],
                     model,
-                    "is beside them and lists the same voter, so it is assumed to belong here",
+                    "is next to the other nodes and lists the same voter, so it is assumed to belong here",
                 );
             }
         }

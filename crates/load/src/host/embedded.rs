@@ -134,7 +134,7 @@ pub(crate) fn find(
             }
             if candidate.role == Role::Script {
                 let line = parsed.properties.iter().find(|property| property.key.known().is_none());
-                let open = line.map(|line| gap(line.key.span(), "this line may stand for any settings"));
+                let open = line.map(|line| gap(line.key.span(), "this line may expand to any settings"));
                 node.incomplete = node.incomplete.take().or(open);
                 node.is_written_by_script = true;
             }

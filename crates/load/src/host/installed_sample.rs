@@ -41,5 +41,5 @@ pub(super) fn forget(node: &mut Node) {
         settings.set(setting.clone());
     }
     node.replace_settings(settings);
-    node.incomplete = Some(gap(sample, "the script edits a file that is not here"));
+    node.incomplete = Some(gap(sample, "the script edits a file that is not among the checked files"));
 }

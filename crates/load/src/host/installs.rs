@@ -128,7 +128,7 @@ fn lost_sample(script: &Script, versions: VersionSet) -> Option<Gap> {
 
     Some(gap(
         config.place(),
-        "the commands that may change this file before Kafka starts could not all be followed",
+        "the commands that may change this file before Kafka starts could not all be analysed",
     ))
 }
 

@@ -94,7 +94,7 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
                 continue;
             }
             Owner::Template => {
-                reader.log.note(&name, false, "a template: another program decides which of its lines count");
+                reader.log.note(&name, false, "a template: another tool decides which of its lines apply");
                 continue;
             }
             Owner::Directory => {

@@ -361,7 +361,8 @@ fn service(reader: &Reader<'_>, file: FileId, folder: &str, run: &DockerRun) -> 
         run.env_files.first().map(|file| gap(file.span(), format!("{ENV_FILE} {file} was not read")));
     // What is missing then is only in the wrong place.
     if let Some(option) = script::late_option(&run.command) {
-        service.environment_incomplete = Some(gap(option.span(), "Docker takes no options after the image"));
+        service.environment_incomplete =
+            Some(gap(option.span(), "Docker does not read options after the image name"));
     }
     for entry in &run.publishes {
         match compose::ports(entry) {

@@ -29,7 +29,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
         let workflow = Workflow { reader, tree: &tree, file: *file, path: &candidate.path };
         let found = if is_gitlab { workflow.of_gitlab() } else { workflow.of_github(*root) };
         if !found.is_empty() {
-            reader.log.note(&candidate.path, true, "services of a workflow");
+            reader.log.note(&candidate.path, true, "service containers of a workflow");
             reader.log.comments.extend(tree.comments());
             out.extend(found.into_iter().map(|project| docker::deployment(Platform::Workflow, project)));
         }

@@ -182,7 +182,7 @@ fn has_number_of_other_host(file: &Server, container: &Node) -> bool {
 }
 
 fn spare() -> Verdict {
-    Verdict::SetAside { what: "a spare that no container mounts".to_owned(), is_guess: false }
+    Verdict::SetAside { what: "an unused file that no container mounts".to_owned(), is_guess: false }
 }
 
 /// The files that repeat several containers of one cluster, and have all of its controllers.

@@ -32,7 +32,7 @@ fn is_of_other_cluster(servers: &Servers, copy: &Server, original: &str) -> bool
 }
 
 fn by_name(original: &str) -> String {
-    format!("a copy of {original}, by its name")
+    format!("a copy of {original}, based on its name")
 }
 
 /// The copies of other files than those of servers. There, only the name can decide.
@@ -129,7 +129,7 @@ fn as_own_node(servers: &Servers, copy: &Server) -> Option<Verdict> {
     let is_voter = if is_backup { has_id_of_voter && is_at_voter } else { has_id_of_voter || is_at_voter };
     if is_voter {
         return Some(Verdict::Needed {
-            why: "is named like a copy, but is the only file of a voter",
+            why: "is named like a backup, but is the only file for one of the voters",
             is_assumed: false,
         });
     }
@@ -137,7 +137,7 @@ fn as_own_node(servers: &Servers, copy: &Server) -> Option<Verdict> {
     let has_own_id = !running.iter().any(|other| other.has_id_of(copy)) && !repeats_neighbour(servers, copy);
     if !is_backup && has_own_id && (has_own_place || likeness::ports(&copy.node).is_none()) {
         return Some(Verdict::Needed {
-            why: "is named like a copy, but has an id of its own",
+            why: "is named like a backup, but has its own node id",
             is_assumed: false,
         });
     }
@@ -161,7 +161,8 @@ fn as_unedited_copy(servers: &Servers, copy: &Server) -> Option<Verdict> {
     if quorum::is_meant_as_controller(&copy.node) && quorum::list(&copy.node).is_some() {
         let lacks_voter = !missing_voters(&copy.node, &peers.running).is_empty();
         let is_for_voter = lacks_voter && (peers.are_enough || is_among_nodes);
-        return is_for_voter.then(|| assume("repeats a node, and is taken for a voter that has no file"));
+        return is_for_voter
+            .then(|| assume("duplicates another node, and is assumed to be a voter that has no other file"));
     }
 
     let is_further_node = if likeness::coordinator(&copy.node).is_none() {
@@ -171,7 +172,7 @@ fn as_unedited_copy(servers: &Servers, copy: &Server) -> Option<Verdict> {
         let follows_copy = peers.running.iter().any(|other| other.is_named_like_copy());
         is_among_nodes && (follows_copy || likeness::have_own_places(&copy.node, &twin.node))
     };
-    is_further_node.then(|| assume("repeats an id, and is taken for a further node"))
+    is_further_node.then(|| assume("repeats a node id, and is assumed to be an additional node"))
 }
 
 /// A file in `backup/` that repeats a node of a cluster outside of it. The backup of a whole cluster is checked as a cluster.

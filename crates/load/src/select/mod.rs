@@ -127,7 +127,7 @@ impl Selected {
         for file in files {
             let name = path::file_name(sources.name(file));
             let text = format!(
-                "This assumes that a node runs with {name}. If none does, leave it out with --exclude."
+                "This assumes that a node uses {name}. If the file is unused, skip it with --exclude."
             );
             let doubts = &mut Inferred::of_mut(model).doubts;
             if self.excerpts.contains(&file) && self.in_second_cluster.contains(&file) {
@@ -163,8 +163,7 @@ impl Selected {
                 self.for_missing_voters.insert(server.file);
             }
             Verdict::Variant { of, group } => {
-                self.reasons
-                    .insert(server.file, format!("is a variant of {of}, and is checked apart from it"));
+                self.reasons.insert(server.file, format!("is a variant of {of}, and is checked separately"));
                 self.variants.insert(server.file, group.clone());
             }
             Verdict::InClusterOf(container) => {

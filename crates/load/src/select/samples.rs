@@ -89,13 +89,13 @@ fn verdict(servers: &Servers, sample: &Server) -> Option<Verdict> {
     running.extend(samples.into_iter().filter(is_chosen));
     if is_expected && !running.iter().any(|other| clash(&sample.node, &other.node)) {
         return Some(Verdict::Needed {
-            why: "is one of Kafka's samples, but fits the edited files beside it",
+            why: "is one of Kafka's samples, but matches the edited files next to it",
             is_assumed: false,
         });
     }
 
     Some(Verdict::SetAside {
-        what: "one of Kafka's samples, beside an edited file".to_owned(),
+        what: "one of Kafka's samples, next to an edited file".to_owned(),
         is_guess: false,
     })
 }
@@ -122,7 +122,7 @@ fn with_own_data(servers: &Servers, sample: &Server) -> Option<Verdict> {
     if has_same_quorum && !is_replaced || !edited.iter().any(|file| file.node.is_broker()) {
         return None;
     }
-    let what = "one of Kafka's samples with another data path, beside a whole cluster".to_owned();
+    let what = "one of Kafka's samples with another data directory, next to a complete cluster".to_owned();
     Some(Verdict::SetAside { what, is_guess: false })
 }
 

@@ -191,7 +191,7 @@ impl Servers {
             match (outcome, self.all.get_mut(at)) {
                 (Ok((Some(verdict), _)), Some(server)) => server.verdict = verdict,
                 (Err(limit), Some(server)) => {
-                    let what = "this file was not compared with the others, to see whether it runs";
+                    let what = "this file was not compared with the others to see whether it is in use";
                     self.left_out.push(beyond(limit, server.node.anchor, what));
                 }
                 _ => {}

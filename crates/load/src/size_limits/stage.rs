@@ -118,6 +118,7 @@ fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters, opened: &Opened
 struct Sorter<'m> {
     sources: &'m Sources,
     model: &'m Model,
+    clusters: &'m Clusters,
     known: &'m Known<'m>,
     applications: &'m HashMap<String, SpringApplication>,
     programs: Programs<'m>,
@@ -142,6 +143,7 @@ impl<'m> Sorter<'m> {
         Sorter {
             sources: &reader.sources,
             model,
+            clusters,
             known,
             applications: &opened.applications,
             programs: Programs::new(reader, model, known, &opened.builds),
@@ -245,7 +247,7 @@ impl<'m> Sorter<'m> {
             let doubt = if target.is_named {
                 takes_effect(mention)
             } else {
-                beside::doubt(self.sources.name(program.file))
+                beside::doubt(self.sources.name(program.file), self.clusters)
             };
             self.found.doubts.push((doubt, size.written.span()));
         }
@@ -459,7 +461,7 @@ fn loose(mention: &Mention) -> LooseLimit {
 
 fn takes_effect(mention: &Mention) -> Doubt {
     let key = mention.name.identifier();
-    Doubt::assumed(About::Together, format!("This assumes that a Kafka producer gets this value of {key}."))
+    Doubt::assumed(About::Together, format!("This assumes that a Kafka producer uses this value of {key}."))
 }
 
 fn producer(program: &Program, mention: &Mention, size: &Size, reach: Reach) -> LikelyProducer {

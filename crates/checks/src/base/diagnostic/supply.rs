@@ -93,22 +93,22 @@ impl Step {
         let copy = |rest| format!("Copy {}{rest}", NodeFiles::All.with_target());
         let text = match self {
             Step::SetVariables => "Set the variables with --env or --env-file.",
-            Step::AddNodes => "Give kraftlint the files of all nodes in one run.",
+            Step::AddNodes => "Pass the files of all nodes to kraftlint in one run.",
             Step::AddFormatScript | Step::AddFormatScriptForId => {
                 "If the script with that command is elsewhere, put it next to the node's settings."
             }
             Step::PinChartVersion => {
-                "Add --version to the `helm install` command for these values, and keep that command in a script in the checked folder."
+                "Save your `helm install` command for these values, including --version, in a script in the checked folder."
             }
             Step::AddMissingFile => "Add the missing file, or correct its path.",
             Step::FormatAlike => "Format every node with the same id.",
             Step::FillText => "Replace each placeholder with a real value.",
-            Step::ExcludeFile => "If no node uses the file, leave it out with --exclude.",
+            Step::ExcludeFile => "If no node uses the file, skip it with --exclude.",
             Step::FillTemplate => {
-                "Fill in a copy of the template for each node, and run kraftlint on a folder with those copies."
+                "To check it, render the template for each node and run kraftlint on a folder with the results."
             }
             Step::DescribeImage => {
-                "Name its Dockerfile under [images] in kraftlint.toml, as in `\"my/kafka\" = \"image/Dockerfile\"`. If it only adds files to a known image, you can write `\"apache\"`, `\"confluent\"` or `\"bitnami\"` there."
+                "Map the image to its Dockerfile under [images] in kraftlint.toml, as in `\"my/kafka\" = \"image/Dockerfile\"`. If it only adds files to a known image, you can map it to `\"apache\"`, `\"confluent\"` or `\"bitnami\"` instead."
             }
             Step::NameDockerfile => {
                 "If you have the image's Dockerfile, name it under [images] in kraftlint.toml, as in `\"my/kafka\" = \"image/Dockerfile\"`."
@@ -116,7 +116,7 @@ impl Step {
             Step::CopyWithOverrides => {
                 return copy(". Add each node's --override settings to the end of its copy.");
             }
-            Step::CheckOnlyCopies => return copy(", and check kraftlint-nodes by itself."),
+            Step::CheckOnlyCopies => return copy(", and run kraftlint on kraftlint-nodes alone."),
             Step::Other(text) => text,
         };
         text.to_owned()
@@ -130,6 +130,6 @@ impl NodeFiles {
             NodeFiles::Meta => "meta.properties",
             NodeFiles::All => "server.properties (with passwords masked) and meta.properties",
         };
-        format!("{files} of each running node to kraftlint-nodes/NODE/ in the checked folder")
+        format!("{files} from each running node to kraftlint-nodes/NODE/ in the checked folder")
     }
 }

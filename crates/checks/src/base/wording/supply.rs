@@ -12,7 +12,7 @@ use reading::container::{DOES_NOT_EXIST, UNFILLED_TEMPLATE};
 use reading::jinja;
 
 /// Why a setting is not known.
-pub(crate) const HAS_HOLE: &str = "because the value has a placeholder that kraftlint cannot fill in";
+pub(crate) const HAS_HOLE: &str = "because the value contains a placeholder that kraftlint cannot resolve";
 
 /// The way that always works.
 pub(crate) const FINISHED_FILE: Supply = Supply { first: None, last_resort: Some(NodeFiles::All) };
@@ -215,9 +215,9 @@ pub(crate) fn lacks_only_facts(node: &Node, setting: &Setting) -> bool {
 /// Says so if something else than the user gives all nodes one cluster id.
 pub(crate) fn cluster_id(cx: &Context<'_>, node: &Node) -> Option<&'static str> {
     match Form::of(cx, node) {
-        Form::Strimzi | Form::ConfluentOperator => Some("the operator gives all nodes one id"),
-        Form::BitnamiValues => Some("the chart gives all nodes one id"),
-        Form::CpAnsible => Some("cp-ansible gives all nodes one id"),
+        Form::Strimzi | Form::ConfluentOperator => Some("the operator gives all nodes the same id"),
+        Form::BitnamiValues => Some("the chart gives all nodes the same id"),
+        Form::CpAnsible => Some("cp-ansible gives all nodes the same id"),
         _ => None,
     }
 }

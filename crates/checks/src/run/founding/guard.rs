@@ -19,7 +19,8 @@ use model::{doubts_of, is_finished};
 const META: &str = "meta.properties";
 const CLUSTER_ID: &str = "cluster.id";
 
-const CHECK_RESULT: &str = "Make sure that the nodes still fit together after it has run.";
+const CHECK_RESULT: &str =
+    "Make sure that the nodes' settings are still consistent after that command has run.";
 const RENDER: &str = "Add --render to check the overlay.";
 
 struct Guard<'m> {
@@ -131,29 +132,28 @@ fn explain(doubt: &Doubt, thing: &str) -> (String, Supply) {
         Cause::OtherTool => (format!("another tool may change {thing}"), supply::FINISHED_FILE),
         Cause::Variable => (
             format!("another value of this variable changes {thing}"),
-            "Check with that value: pass it with --env or --env-file, or move it into .env.".into(),
+            "To check that value, pass it with --env or --env-file, or move it into .env.".into(),
         ),
         Cause::Unread => {
             (format!("a file that was not read may add nodes, or change {thing}"), supply::FINISHED_FILE)
         }
         Cause::Overlay if is_about(Aspect::Names) => {
-            (format!("other names may not lead to {thing}"), RENDER.into())
+            (format!("an overlay may rename resources, so that they no longer reach {thing}"), RENDER.into())
         }
         Cause::Overlay => (format!("a Kustomize overlay may change {thing}"), RENDER.into()),
-        Cause::EachMachine => (format!("the number of machines decides {thing}"), supply::FINISHED_FILE),
-        Cause::Computed => (
-            format!("{thing} is only computed when it starts, so it could not be compared"),
-            supply::META_FILE,
-        ),
+        Cause::EachMachine => (format!("{thing} depends on the number of machines"), supply::FINISHED_FILE),
+        Cause::Computed => {
+            (format!("{thing} is only known at run time, so it could not be compared"), supply::META_FILE)
+        }
         Cause::OtherSites => (
             format!("{thing} was not compared with the nodes at the other sites"),
-            "Make sure that the id offsets, voters and cluster ids of all sites fit together.".into(),
+            "Make sure that the id offsets, voters and cluster ids of all sites are consistent.".into(),
         ),
         Cause::Firewall => {
-            (format!("a firewall rule that kraftlint cannot read may close {thing}"), OPEN_PORT.into())
+            (format!("a firewall rule that kraftlint cannot read may block {thing}"), OPEN_PORT.into())
         }
         Cause::Policy => {
-            (format!("a network policy that kraftlint cannot read may close {thing}"), OPEN_PORT.into())
+            (format!("a network policy that kraftlint cannot read may block {thing}"), OPEN_PORT.into())
         }
     }
 }
@@ -175,5 +175,5 @@ fn values(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
 /// Containers and policies that were read, but of which no rule can tell whether they close the port.
 fn barriers(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
     let (barrier, place) = barriers::around(guard.cx, node, guard.port?)?;
-    Some(Missing::to_supply(format!("{barrier} may close the controller port of {node}"), place, OPEN_PORT))
+    Some(Missing::to_supply(format!("{barrier} may block the controller port of {node}"), place, OPEN_PORT))
 }

@@ -247,7 +247,7 @@ impl<'e, 'm> Election<'e, 'm> {
             Some(candidate) => self.too_few_for(candidate, self.votes(candidate).len()),
             None if self.roster.controllers().next().is_none() => "it has no controller".to_owned(),
             None if self.founders.len() < self.roster.controllers().count() => {
-                format!("its quorum starts with {}, which cannot run", join_nodes(&self.founders))
+                format!("its initial quorum consists of {}, which cannot run", join_nodes(&self.founders))
             }
             None => too_few(0, self.roster.controllers().count()),
         }
@@ -415,6 +415,6 @@ fn too_few(left: usize, voters: usize) -> String {
     match (left, voters) {
         (0, 1) => "its only controller fails".to_owned(),
         (0, _) => "all of its controllers fail".to_owned(),
-        _ => format!("it needs {} of {voters} voters, but at most {left} can join", voters / 2 + 1),
+        _ => format!("the quorum needs {} of {voters} voters, but at most {left} can join", voters / 2 + 1),
     }
 }

@@ -9,7 +9,7 @@ use crate::base::wording::supply;
 use crate::rules::identity::cluster_ids::{as_stored, comparable, effective};
 use knowledge::kafka::cluster_id::IdValue;
 
-pub(super) const SPLIT: &str = "its nodes make up several quorums";
+pub(super) const SPLIT: &str = "its nodes split into separate quorums";
 
 /// A finding that matters for the verdict.
 pub(super) struct Fault<'m> {
@@ -179,7 +179,7 @@ fn impact<'m>(
         Harm::StopsNode | Harm::StopsProject | Harm::KeepsOut => stopping(nodes)?,
         Harm::Clash | Harm::Race => clash(finding, nodes, harm == Harm::Race, roster)?,
 
-        Harm::Rejected => Impact::Fatal("Kubernetes or the operator refuses it"),
+        Harm::Rejected => Impact::Fatal("Kubernetes or the operator rejects it"),
         Harm::SplitsQuorum => Impact::Fatal(SPLIT),
         Harm::NoLeader => Impact::Fatal("its controllers cannot elect a leader"),
         Harm::Divides => Impact::Divides(camps(finding, roster)),
@@ -194,7 +194,7 @@ fn impact<'m>(
 
         Harm::NoImage | Harm::NoReplication | Harm::UnreachableBroker if nodes.is_empty() => return None,
         Harm::NoImage => Impact::NoImage,
-        Harm::NoReplication => Impact::Unusable("its brokers cannot copy data from each other"),
+        Harm::NoReplication => Impact::Unusable("its brokers cannot replicate from each other"),
         Harm::UnreachableBroker => {
             Impact::Unusable("a broker cannot be reached at the address that it advertises")
         }

@@ -126,6 +126,7 @@ fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Fo
         is_named: roster.is_named(),
         is_test_data: roster.nodes.iter().all(|node| roster.cx.is_test_data(node.anchor)),
         places: roster.nodes.iter().map(|node| roster.cx.sources.origin(node.anchor)).collect(),
+        set_in_examples: unseen::set_in_examples(roster),
         tolerance: Vec::new(),
         id_origins: id_origins(roster),
     }
@@ -226,7 +227,8 @@ fn judge(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Optio
         return None;
     }
     // Without a finding, a failed election only shows that something is missing from the files.
-    let bad_ending = || Some(Reason::Outcome(format!("going by the files, {}", worst?.ending.describe())));
+    let bad_ending =
+        || Some(Reason::Outcome(format!("according to the files, {}", worst?.ending.describe())));
     if let Some(why) = unseen::step(roster, answers).or_else(bad_ending) {
         return Some((Fate::Unknown, why));
     }

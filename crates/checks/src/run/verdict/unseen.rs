@@ -12,6 +12,7 @@ use crate::run::assumed_images::assumed_image;
 use crate::run::report::outside::{self, Need};
 use knowledge::image::Formatting;
 use knowledge::script::Format;
+use model::inferred::Inferred;
 use model::is_finished;
 use model::links::runs;
 use model::quorum::has_static_voters;
@@ -27,10 +28,10 @@ const KEYS: [&str; 4] = [
 /// Whether a message can be written and read depends on these.
 const FACTORS: [&str; 2] = ["offsets.topic.replication.factor", "default.replication.factor"];
 
-const SCALE_UP: &str = "Set the number of replicas that really runs.";
+const SCALE_UP: &str = "Set replicas to the number that you actually run.";
 const ADD_BROKERS: &str = "Check the files of the controllers and the brokers in one run.";
 const CHECK_ADDRESS: &str =
-    "Make sure that all nodes can reach this controller at the address that they have for it.";
+    "Make sure that all nodes can reach this controller at the address that they are configured with.";
 
 /// Why a step cannot be worked out.
 pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
@@ -59,7 +60,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
         let names = join_names(&distinct(hidden.iter().map(ToString::to_string)));
         let noun = if hidden.len() == 1 { "" } else { "the nodes " };
         let (why, place, help) = first_hidden(cx, node);
-        return shared_gap(format!("{why}, so some settings are not known for {noun}{names}"), place, help);
+        return shared_gap(format!("some settings are not known for {noun}{names}: {why}"), place, help);
     }
     if !roster.cluster.complete && !roster.cluster.declared {
         return shared_gap(
@@ -138,10 +139,10 @@ pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'stati
     let mut conditions =
         distinct(roster.nodes.iter().filter_map(|node| assumed_image(roster.cx.model, node)));
     if roster.nodes.iter().any(|node| model::container_files::has_guard(node)) {
-        conditions.push("the test before the start script passes");
+        conditions.push("the condition that guards the start script is true");
     }
     if open(answers, FoundingCheck::ClusterId).is_some() {
-        conditions.push("all nodes were formatted with one cluster id");
+        conditions.push("all nodes are formatted with the same cluster id");
     }
     conditions.extend(founding(roster));
     if open(answers, FoundingCheck::ControllerPort).is_some() {
@@ -153,8 +154,9 @@ pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'stati
         conditions.push("the brokers can be reached at their advertised addresses");
     }
     if brokers.any(|broker| FACTORS.iter().any(|key| has_hole(broker, key))) {
-        conditions
-            .push("the replication factors (not known from these files) do not exceed the number of brokers");
+        conditions.push(
+            "the replication factors (which are not in these files) do not exceed the number of brokers",
+        );
     }
     conditions
 }
@@ -177,6 +179,12 @@ pub(super) fn needs(roster: &Roster<'_>) -> Vec<(&'static str, Span)> {
     }
     all.order_by_key(|(what, _)| *what);
     all
+}
+
+/// The places where the nodes use a variable that only an example of `.env` sets, each with the path of that example.
+pub(super) fn set_in_examples(roster: &Roster<'_>) -> Vec<(Span, String)> {
+    let by_node = &Inferred::of(roster.cx.model).set_in_examples;
+    roster.nodes.iter().filter_map(|node| by_node.get(&node.at)).flatten().cloned().collect()
 }
 
 /// How a dynamic quorum must have been formatted, if no command, image or operator here makes a voter.

@@ -14,7 +14,7 @@ pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts
 
     let Some(command) = model::commands::all(model).find(|one| applies_cluster_by_url(one)) else { return };
     let text = format!(
-        "This assumes that the client is for this cluster, but {} also applies one from the web.",
+        "This assumes that the client uses this cluster, although {} also deploys one from a URL.",
         path::file_name(search.reader.sources.name(command.span.file))
     );
     doubts.add(Doubt::assumed(About::Together, text), in_other_folders(search, clusters));

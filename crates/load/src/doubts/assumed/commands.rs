@@ -55,7 +55,7 @@ fn is_set(search: &Search<'_>, name: &str) -> bool {
 }
 
 fn never_called(function: &str) -> Doubt {
-    let text = format!("This assumes that the command runs, but nothing calls the function {function}.");
+    let text = format!("This assumes that the command runs, but the function {function} is never called.");
     Doubt::assumed(About::AsWritten, text)
 }
 
@@ -87,7 +87,7 @@ fn files_of_idle_tools(model: &Model, idle: &HashSet<Span>, doubts: &mut Doubts)
     }
 
     let unused = is_used.into_iter().filter(|(_, is_used)| !is_used).map(|(file, _)| Target::File(file));
-    let text = "This assumes that the file is used, but only a function that nothing calls reads it.";
+    let text = "This assumes that the file is used, but it is only read by a function that is never called.";
     doubts.add(Doubt::assumed(About::AsWritten, text), unused);
 }
 

@@ -8,7 +8,7 @@ use model::{Aspect, Clusters};
 pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
     let assumed = &search.reader.assumed;
     if !assumed.left_empty.is_empty() {
-        let text = "If the start script takes this value from a variable, set that variable for the container instead: none of its files does.";
+        let text = "If the start script takes this value from a variable, set that variable on the container instead; it is not set in these files.";
         doubts.add(Doubt::assumed(About::Placed, text), assumed.left_empty.iter().copied().map(Target::Text));
     }
     for node in &search.model.nodes {
@@ -19,7 +19,7 @@ pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
             && assumed.rewritten.contains(&(node.process, node.anchor))
         {
             doubts.add(Cause::OtherTool.may_change(Aspect::Settings, gap.span), [Target::Node(node.at)]);
-            let text = "This assumes that the container's start, which kraftlint cannot follow, leaves this setting as it is.";
+            let text = "This assumes that the container's start command, which kraftlint cannot analyse, does not change this setting.";
             let written = node
                 .settings
                 .iter()
@@ -30,7 +30,7 @@ pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
             doubts.add(Doubt::assumed(About::Placed, text), places.map(Target::Text));
         }
         if let Some(file) = node.process.and_then(|at| assumed.mounts.get(&at)) {
-            let text = format!("This assumes that the mounted path on the host leads to {file}.");
+            let text = format!("This assumes that the mounted host path refers to {file}.");
             doubts.add(Doubt::assumed(About::Placed, text), [Target::Node(node.at)]);
         }
     }

@@ -104,13 +104,12 @@ impl Beside<'_> {
     }
 }
 
-/// What is assumed of such a file.
-pub(crate) fn doubt(file: &str) -> Doubt {
-    let text = format!(
-        "This assumes that {} has settings for this cluster. If not, list that file in the paths of another \
-         [[cluster]] in kraftlint.toml.",
-        path::file_name(file)
-    );
+/// The assumption that `file` belongs to the nearest cluster. Only a run with several clusters gets the advice to assign it to another.
+pub(crate) fn doubt(file: &str, clusters: &Clusters) -> Doubt {
+    let mut text = format!("This assumes that {} is used with this cluster.", path::file_name(file));
+    if clusters.iter().filter(|cluster| !cluster.nodes.is_empty()).count() > 1 {
+        text += " If it belongs to another one, add it to the paths of that [[cluster]] in kraftlint.toml.";
+    }
     Doubt::assumed(About::Together, text)
 }
 

@@ -240,7 +240,7 @@ pub(crate) fn assign(
     let inferred = Inferred::of_mut(model);
     inferred.topic_files = topic_files;
     for file in assumed {
-        inferred.doubts.add(beside::doubt(sources.name(file)), [doubts::Target::File(file)]);
+        inferred.doubts.add(beside::doubt(sources.name(file), clusters), [doubts::Target::File(file)]);
     }
     for (doubt, places) in guesses {
         inferred.doubts.add(doubt, places);
@@ -284,7 +284,9 @@ pub(crate) fn assign(
     }
     if !homeless.clients.is_empty() {
         homeless.name = "clients".to_owned();
-        homeless.evidence.push("no node in these files matches the servers of these clients".to_owned());
+        homeless
+            .evidence
+            .push("no node in these files matches the bootstrap servers of these clients".to_owned());
         clusters.push(homeless);
     }
 }

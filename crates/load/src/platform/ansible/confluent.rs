@@ -87,9 +87,9 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
     let required = required_release(run);
     let template =
         [TEMPLATE, if run.repository.reader.options.is_compared { LOGINS } else { "" }, CUSTOM].concat();
-    let more = inventory
-        .group(CONTROLLERS)
-        .map(|group| gap(group.name.place(), "cp-ansible adds more, such as those for TLS and logins"));
+    let more = inventory.group(CONTROLLERS).map(|group| {
+        gap(group.name.place(), "cp-ansible adds more, such as those for TLS and authentication")
+    });
     for kind in ["controller", "broker"] {
         let Some(group) = inventory.group(&format!("kafka_{kind}")) else { continue };
         // Text that does not come from a variable is attributed to the name of the group.

@@ -32,7 +32,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
         // Other tasks may create its folders.
         found.iter_mut().flat_map(|p| &mut p.services).for_each(|service| service.is_prepared = true);
         if !found.is_empty() {
-            reader.log.note(&candidate.path, true, "containers of Ansible");
+            reader.log.note(&candidate.path, true, "containers started by Ansible");
             reader.log.comments.extend(tree.comments());
             out.extend(found.into_iter().map(|project| docker::deployment(Platform::Ansible, project)));
         }

@@ -95,7 +95,7 @@ pub(super) fn report(reader: &mut Reader<'_>, inventory: &Inventory, folder: &st
     } else {
         (
             "they depend on a variable",
-            "This assumes that the variable in `hosts` of the play names these hosts.",
+            "This assumes that the variable in the play's `hosts` refers to these hosts.",
         )
     };
 

@@ -69,7 +69,7 @@ use reading::budget::Budget;
 use repository::{Goal, Repository};
 use run::{Context, Run};
 
-const PLAYS: &str = "plays, tasks or variables of Ansible";
+const PLAYS: &str = "Ansible plays, tasks or variables";
 
 const ROLES: [&str; 2] = ["broker", "controller"];
 
@@ -527,7 +527,7 @@ fn apply(
         if *gives_nodes {
             inputs.extend(files.iter());
             applied.used.extend(files.iter().map(|file| (*file, PLAYS)));
-            applied.used.extend(inventory.files.iter().map(|file| (*file, "an inventory of Ansible")));
+            applied.used.extend(inventory.files.iter().map(|file| (*file, "an Ansible inventory")));
         }
     }
     (found, inputs)

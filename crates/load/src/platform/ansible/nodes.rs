@@ -241,7 +241,7 @@ fn of_compose(
     });
     for service in &mut project.services {
         if let Some(own) = service.environment_incomplete.as_mut().filter(|own| missing.contains(&own.span)) {
-            "no task that was followed writes this env file".clone_into(&mut own.why);
+            "kraftlint found no task that writes this env file".clone_into(&mut own.why);
         }
         service.environment_incomplete = service.environment_incomplete.take().or(gap.clone());
         service.ports_incomplete |= gap.is_some() && !written_ports::are_all(reader, service, filled);

@@ -21,8 +21,7 @@ const AROUND_NAMES: [char; 8] = [' ', '=', '"', '\'', ',', '[', ']', '}'];
 
 /// Roles and files that include each other are followed this deep.
 pub(super) const MAX_DEPTH: usize = 24;
-pub(super) const TOO_DEEP: Limit =
-    "it has roles, includes or blocks inside each other beyond the limit of 24 levels";
+pub(super) const TOO_DEEP: Limit = "it has roles, includes or blocks nested more than 24 levels deep";
 
 /// It takes about as long to ask for a file as these steps of a template do.
 const STEPS_OF_FILE: usize = 10;

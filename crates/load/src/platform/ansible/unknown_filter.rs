@@ -11,7 +11,7 @@ pub(super) fn find(sources: &Sources, results: &[Played]) -> Option<Unread> {
     let mut contents = files.filter(|file| is_for_server(file)).filter_map(|file| file.contents.as_ref());
     let (place, name) = contents.find_map(|filled| filled.unknown_filter.as_ref())?;
 
-    let reason = format!("kraftlint cannot work out its filter {name}");
+    let reason = format!("kraftlint cannot evaluate its filter {name}");
     let form = Form::NotRendered { what: "Jinja template", reason, inputs: Vec::new() };
     Some(Unread { span: sources.origin(*place), form })
 }

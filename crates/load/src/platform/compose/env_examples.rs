@@ -132,7 +132,8 @@ impl Example {
 
     fn provisional(&self, sources: &Sources, real: &str, place: Span) -> Provisional {
         let [real, name] = [real, sources.name(self.file)].map(path::file_name);
-        let assumption = format!("This assumes that {real}, which is missing, has the values of {name}.");
+        let assumption =
+            format!("This assumes that {real}, which is missing, has the same values as {name}.");
         Provisional { file: Some(self.file), place, assumption }
     }
 }

@@ -43,7 +43,7 @@ pub(super) fn node(
     let mut node = standalone::on_host(reader, node, &Arc::new(target.host), None);
     node.files.append(&mut files);
     node.incomplete =
-        node.incomplete.or(open.map(|place| gap(place, "this line may stand for any settings")));
+        node.incomplete.or(open.map(|place| gap(place, "this line may expand to any settings")));
 
     let name = path::file_name(reader.sources.name(template));
     for script in scripts.iter().map(|file| reader.script(*file)) {

@@ -183,8 +183,8 @@ pub(crate) fn note_used(reader: &mut Reader<'_>, model: &Model, objects: &Object
     }
     for node in &model.nodes {
         let what = match node.member.as_ref().map(|member| member.operator) {
-            Some(Operator::Strimzi) => "a cluster of Strimzi",
-            Some(Operator::Confluent) => "a cluster of Confluent for Kubernetes",
+            Some(Operator::Strimzi) => "a Strimzi cluster",
+            Some(Operator::Confluent) => "a Confluent for Kubernetes cluster",
             None => continue,
         };
         reader.log.note(reader.sources.name(node.anchor.file), true, what);

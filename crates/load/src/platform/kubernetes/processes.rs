@@ -40,7 +40,7 @@ pub(super) fn of<'m>(
     let bytes_of_pod = || copies::bytes_of_process(&main_in(workload, &numbered(None)));
     if let Err(limit) = copies::afford(group.all.budget, ordinals.len(), bytes_of_pod) {
         let place = object.root.span("spec.replicas").unwrap_or(name.span());
-        left_out.push(beyond(limit, place, "the pods of this StatefulSet were not checked one by one"));
+        left_out.push(beyond(limit, place, "the pods of this StatefulSet were not checked individually"));
         ordinals = vec![None];
     }
 

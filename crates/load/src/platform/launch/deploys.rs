@@ -9,7 +9,7 @@ use reading::budget::{Budget, beyond};
 use reading::source::is_makefile;
 
 /// What a gap says, before the limit, if the budget ends the search.
-pub(super) const NOT_FOLLOWED: &str = "not all commands that start Compose were followed";
+pub(super) const NOT_FOLLOWED: &str = "not all `docker compose` commands were analysed";
 
 /// A routine, and what it does.
 type Read<'r> = (&'r Routine, Vec<Step<'r>>);

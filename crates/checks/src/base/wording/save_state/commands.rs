@@ -148,7 +148,7 @@ impl Target<'_> {
         let ids: Option<Vec<i32>> = self.controllers.iter().map(|node| id_if_open(node, able)).collect();
         let (Some(ids), Some(address)) = (ids, self.quorum_address()) else {
             preamble.note(
-                "The controllers' own settings are left out: these files show no open way to ask them.",
+                "The controllers' own settings are skipped, because these files show no way to query them.",
             );
             return Vec::new();
         };

@@ -80,7 +80,7 @@ impl<'c> Change<'c> {
         if let Some(by) = missing_from(was, &is).first() {
             if was.is_empty() && self.then.unfollowed.contains_key(&by.title) && self.may_affect_nodes(file) {
                 self.doubts.insert(format!(
-                    "{} now applies {file}, which was compared as if it ran already",
+                    "{} now applies {file}, which was compared as if it were already deployed",
                     by.title
                 ));
             }

@@ -109,7 +109,7 @@ impl<'m> Members<'m> {
     pub(super) fn note_size(&mut self, replicas: Option<&Text>) {
         let Some(count) = replicas else { return };
         if count.number::<u64>().is_some_and(|count| count > MAX_PODS.into()) {
-            let what = "the pods of this pool were not checked one by one";
+            let what = "the pods of this pool were not checked individually";
             self.left_out.push(beyond(TOO_MANY_PODS, count.span(), what));
         }
     }
@@ -118,7 +118,7 @@ impl<'m> Members<'m> {
     pub(super) fn afford(&mut self, cluster: &Found<'_>, count: usize, sample: impl FnOnce() -> Pod) -> bool {
         let bytes = || copies::bytes_of_node(&sample().settings.all);
         let Err(limit) = copies::afford(cluster.group.all.budget, count, bytes) else { return true };
-        let what = "the pods of this cluster were not checked one by one";
+        let what = "the pods of this cluster were not checked individually";
         self.left_out.push(beyond(limit, cluster.name.span(), what));
         false
     }

@@ -130,13 +130,15 @@ impl<'c> Maker<'c> {
         let sample = places.iter().max_by_key(|place| place.pool.role("broker").is_some());
         let (Some(sample), true) = (sample, has_roles && can_run) else {
             return vec![
-                self.stand_in("kraftlint could not work out its nodes from this resource or a KafkaNodePool"),
+                self.stand_in(
+                    "kraftlint could not determine its nodes from this resource or a KafkaNodePool",
+                ),
             ];
         };
 
         let voters = voters.join(",");
         if !members.afford(self.found, places.len(), || self.pod(sample, &voters)) {
-            return vec![self.stand_in("its pods are beyond a limit")];
+            return vec![self.stand_in("it has too many pods to check")];
         }
         places.iter().map(|place| self.pod(place, &voters)).collect()
     }

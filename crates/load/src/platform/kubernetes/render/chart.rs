@@ -184,7 +184,7 @@ impl Plan {
         let servers = outputs.filter(|file| deploy_kafka(reader, &[*file]));
         let printed = servers.map(|file| reader.sources.template_of(file)).collect();
         for place in capabilities::unanswered(reader, package, &printed) {
-            rendered.fail(place, "condition", "it asks the cluster".to_owned(), &[]);
+            rendered.fail(place, "condition", "it queries the Kubernetes cluster".to_owned(), &[]);
         }
     }
 }

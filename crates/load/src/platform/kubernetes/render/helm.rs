@@ -93,7 +93,7 @@ impl Package {
         let (Some(first), Some(second), Some(own)) =
             (outputs.first(), outputs.last(), self.files.get("chart/Chart.yaml"))
         else {
-            return Err("Helm has printed nothing".to_owned());
+            return Err("Helm printed nothing".to_owned());
         };
         let texts: Option<Vec<String>> = documents(first)
             .zip(documents(second))
@@ -101,7 +101,7 @@ impl Package {
             .collect();
         let texts = match texts {
             Some(texts) if documents(first).count() == documents(second).count() => texts,
-            _ => return Err("it gives other manifests each time".to_owned()),
+            _ => return Err("it renders different manifests each time".to_owned()),
         };
 
         let (mut made, variant) = (self.empty_set(reader, run, *own), run.file(&reader.sources));

@@ -62,10 +62,16 @@ impl<'r> Tools<'r> {
 
     fn limit_met(&self) -> Option<String> {
         if self.copied > MOST_COPIED {
-            return Some(format!("this run has met its limit of {} MiB of copied files", MOST_COPIED / MIB));
+            return Some(format!(
+                "this run has reached its limit of {} MiB of copied files",
+                MOST_COPIED / MIB
+            ));
         }
         if self.printed > MOST_PRINTED {
-            return Some(format!("this run has met its limit of {} MiB of manifests", MOST_PRINTED / MIB));
+            return Some(format!(
+                "this run has reached its limit of {} MiB of manifests",
+                MOST_PRINTED / MIB
+            ));
         }
         None
     }
@@ -99,7 +105,10 @@ mod tests {
         let outcomes = Tools::new(&printer).run(&[16 * MIB; 200], job);
         assert_eq!(printer.1.into_inner(), 2);
         assert_eq!(outcomes.iter().flatten().count(), 126);
-        assert_eq!(outcomes[199], Err("this run has met its limit of 2000 MiB of copied files".to_owned()));
+        assert_eq!(
+            outcomes[199],
+            Err("this run has reached its limit of 2000 MiB of copied files".to_owned())
+        );
     }
 
     #[test]
@@ -109,7 +118,7 @@ mod tests {
         assert!(tools.run(&[1; 257], job).iter().all(Result::is_ok));
         assert_eq!(
             tools.run(&[1], job),
-            [Err("this run has met its limit of 256 MiB of manifests".to_owned())]
+            [Err("this run has reached its limit of 256 MiB of manifests".to_owned())]
         );
     }
 }

@@ -66,10 +66,7 @@ impl Package {
         keys: &[String],
     ) -> Result<(), String> {
         if self.open.iter().any(|open| open == folder) {
-            return Err(format!(
-                "the dependencies of the chart in {} lead back to it in a circle",
-                copy::shown(folder)
-            ));
+            return Err(format!("the dependencies of the chart in {} are circular", copy::shown(folder)));
         }
 
         list(reader, listed, folder);
