@@ -45,10 +45,7 @@ pub(super) fn lower_changes_of_unused_files(found: &mut [Finding], model: &Model
     for finding in found.iter_mut().filter(|finding| finding.is_error()) {
         let mut nodes = finding.nodes.iter().filter_map(|at| model.node(*at)).peekable();
         if nodes.peek().is_some() && nodes.all(|node| may_be_unused(model, node)) {
-            finding.lower(
-                Severity::Warning,
-                "This assumes that a node has run with this file. If none has, there is nothing to do.",
-            );
+            finding.lower(Severity::Warning, "If no node has ever used this file, you can ignore this.");
         }
     }
 }
@@ -119,8 +116,8 @@ impl Doubts {
         finding.lower(Severity::Warning, "");
         finding.fixes.iter_mut().for_each(|fix| fix.safety = Safety::Unsafe);
         let lead = format!(
-            "If brokers run with {names}, change nothing here, and add a [[cluster]] to kraftlint.toml that lists all files of the \
-             cluster. The rest assumes that none does."
+            "If you also run brokers from {names}, change nothing here: list all of the cluster's files in \
+             a [[cluster]] in kraftlint.toml. Otherwise, read on."
         );
         finding.advice.insert(0, lead.into());
     }
@@ -134,9 +131,7 @@ impl Doubts {
         }
         for finding in certain {
             if let Some(name) = edited.get(&fault(finding)).map(|file| loaded.sources.name(*file)) {
-                finding
-                    .advice
-                    .push(format!("If a node runs with {name}, make the same change there.").into());
+                finding.advice.push(format!("If {name} is in use, make the same change there.").into());
             }
         }
     }
@@ -185,12 +180,13 @@ impl Doubts {
 
         let name = loaded.sources.name(finding.primary.span.file);
         let advice = format!(
-            "If a node runs with {name}, make it fit the containers. If none does, leave it out with --exclude."
+            "If {name} is in use, change it to match the containers' settings. If it is unused, skip it \
+             with --exclude."
         );
         if finding.code == Code::KL240 {
             // Only the containers can open their port.
             let lead = format!(
-                "If no node runs with {name}, leave it out with --exclude. Otherwise that node needs this port."
+                "If {name} is unused, skip it with --exclude. Otherwise, the node that it configures needs this port."
             );
             finding.advice.retain(|advice| matches!(advice, Advice::OpenPort(_)));
             finding.advice.insert(0, lead.into());

@@ -99,7 +99,7 @@ fn malformed(suppression: &Suppression, sources: &Sources) -> Finding {
 }
 
 fn unreasoned(suppression: &Suppression) -> Finding {
-    let message = "this comment has no effect: the settings require a reason, and it gives none";
+    let message = "this comment has no effect: it gives no reason, and your kraftlint settings require one";
     Finding::new(Code::KL901, suppression.comment, message)
         .label("no reason after the bracket")
         .severity(Severity::Warning)
@@ -127,13 +127,16 @@ fn shown(name: &str) -> String {
 }
 
 fn unused(name: &str, span: Span, edit: Option<Span>, safety: Safety) -> Finding {
-    let finding =
-        Finding::new(Code::KL901, span, format!("this comment ignores `{name}`, which finds nothing here"))
-            .label("ignores nothing")
-            .help(
-                "The problem has been fixed, or the comment is on the wrong line. Remove it, or move it to a \
-                 line of the finding if that is still reported.",
-            );
+    let finding = Finding::new(
+        Code::KL901,
+        span,
+        format!("this comment ignores `{name}`, but that rule reports nothing here"),
+    )
+    .label("unused ignore comment")
+    .help(
+        "The problem has been fixed, or the comment is on the wrong line. Remove the comment, or, \
+                 if the finding is still reported, move the comment to a line that the finding points to.",
+    );
     let Some(span) = edit else { return finding };
     let edits = vec![Edit { span, replacement: String::new() }];
     finding.fix(Fix { safety, message: "remove it".to_owned(), edits })

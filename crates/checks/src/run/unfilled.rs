@@ -3,9 +3,8 @@
 use crate::base::prelude::*;
 use knowledge::kafka::placeholder;
 
-const FILL_IN: &str = "Replace this placeholder with your own value before the first start.";
-const WHY_HINT: &str =
-    "This is only a hint because each user is to fill it in; with `--deployment prod`, it is an error.";
+const FILL_IN: &str = "Replace this placeholder with your own value before you start the cluster.";
+const WHY_HINT: &str = "This is only a hint because each user is expected to fill it in; with `--deployment prod`, it is an error.";
 
 /// Keeps one of the errors of each placeholder, with the nodes of all.
 pub(super) fn gather(found: &mut Sink, cx: &Context<'_>) {

@@ -6,10 +6,10 @@ use knowledge::image::variable::without_prefix;
 use knowledge::kafka::data_keys::{Stake, stake};
 use model::storage::dirs::dirs;
 
-const OLD_VOTERS_STAY: &str = "If the cluster has data, keep the voters that it has run with: empty controllers can outvote \
-    the others and erase all topics. To change the voters safely, see `kraftlint explain KL116`.";
+const OLD_VOTERS_STAY: &str = "If the cluster has data, keep the voters that it has been running with: empty controllers can outvote \
+     the others and erase all topics. To change the voters safely, see `kraftlint explain KL116`.";
 pub(crate) const KEEP_VOTERS: Caution = Caution::procedure(
-    "If the cluster has data, changing its voters can erase it",
+    "If this is already deployed, changing the voters can erase data",
     Some(Code::KL116),
     OLD_VOTERS_STAY,
 );
@@ -19,45 +19,51 @@ pub(crate) const NO_FIX_FOR_VOTERS: Caution = Caution::procedure(
     Some(Code::KL116),
     OLD_VOTERS_STAY,
 );
-const KEEP_IDS_AND_VOTERS: &str = "If the cluster has data, keep the ids and voters that it has run with \
-    (`kraftlint explain KL116` says why).";
+const KEEP_IDS_AND_VOTERS: &str =
+    "If the cluster has data, keep its current node ids and voters (`kraftlint explain KL116` says why).";
 pub(crate) const COPY_DATA: Caution = Caution::procedure(
-    "If the node has data, this change can lose it",
+    "If the node already has data, this change can lose that data",
     None,
-    "If the node has data, first stop it (without removing it) and copy the data to the new place, unless that has data too.",
+    "If the node has data, first stop it (without removing it) and copy the data to the new location, \
+     unless that already has data too.",
 );
-const MAY_MOVE: &str = "If this moves the directory of a node that has data, first stop the node and copy the data there, unless that place has data too.";
+const MAY_MOVE: &str = "If this moves the directory of a node that has data, first stop the node and copy the data to the new \
+     location, unless that already has data too.";
 const MIGRATE: &str = "If the broker has data from ZooKeeper mode, first migrate it with Kafka 3.9: otherwise it loses all topics.";
-pub(crate) const KEEP_NODE_ID: &str = "A node that has data must keep the id that is in its meta.properties.";
-const KEEP_CLUSTER_ID: &str = "If a node has data, use the cluster.id in its meta.properties.";
+pub(crate) const KEEP_NODE_ID: &str = "A node that already has data must keep the id in its meta.properties.";
+const KEEP_CLUSTER_ID: &str = "If a node already has data, use the cluster.id from its meta.properties.";
 pub(crate) const SHARED_NODE_ID: Caution = Caution::procedure(
-    "If the cluster already runs, a restart can empty its topics",
+    "If this is already deployed, restarting a node can lose data",
     Some(Code::KL101),
-    "A node that was added to a running cluster can take over the id and empty replicated topics. \
-     Stop the newer node now, before any broker restarts, unless it already serves or the majority needs its vote. \
-     `kraftlint explain KL975` says whose data to move aside.",
+    "A node that was added to a running cluster can take over the id and erase the messages of replicated \
+     topics. Stop the newer node now, before any broker restarts, unless it is already serving clients or \
+     the majority needs its vote. `kraftlint explain KL975` says whose data to move aside.",
 );
 /// The same for a change that brings the second node, which then has not run with that id.
-pub(crate) const NEW_SHARED_NODE_ID: &str =
-    "Correct this before you apply the change: a second node with the id can empty replicated topics.";
+pub(crate) const NEW_SHARED_NODE_ID: &str = "Correct this before you apply the change: a second node with the same id can erase the messages of \
+     replicated topics.";
 pub(crate) const OTHER_CLUSTER_ID: Caution = Caution::procedure(
-    "If the cluster has data, reformatting can lose messages",
+    "If this is already deployed, reformatting a node can lose data",
     Some(Code::KL130),
-    "If the cluster has data, use the cluster.id in the meta.properties of the nodes that serve it. \
-     A directory with another id must be moved aside; `kraftlint explain KL975` shows how to do that without losing messages.",
+    "If the cluster has data, use the cluster.id from the meta.properties of the nodes that serve that \
+     data. A directory with another id must be moved aside; `kraftlint explain KL975` shows how to do that \
+     without losing messages.",
 );
 pub(crate) const OLD_FIRST_VOTERS: Caution = Caution::procedure(
-    "A formatted directory keeps the old voters, and emptying it can lose messages",
+    "A data directory that is already formatted keeps its old voters, and emptying it can lose data",
     Some(Code::KL126),
-    "A formatted directory keeps the old voters. If the quorum has never had a leader, \
-     move all directories aside; `kraftlint explain KL975` shows how to do that without losing messages.",
+    "A data directory that is already formatted keeps its old voters. If the quorum has never had a \
+     leader, move all directories aside; `kraftlint explain KL975` shows how to do that without losing \
+     messages.",
 );
-const KEEP_QUORUM: &str = "If the cluster has data, keep the kind of quorum that it was formatted with.";
+const KEEP_QUORUM: &str =
+    "If the cluster has data, keep the kind of quorum (static or dynamic) that it was formatted with.";
 const SAVE_TOPICS: Caution = Caution::procedure(
-    "If nodes have data, starting or restarting one can erase the topics of another",
+    "If the nodes already have data, starting or restarting one can erase another node's topics",
     Some(Code::KL975),
-    "If nodes have data, do not start or restart one yet: quorums cannot be merged, and one can erase \
-     the topics of another. `kraftlint explain KL975` shows how to save the topics, and whose directories to move aside.",
+    "If the nodes already have data, do not start or restart any of them yet: quorums cannot be merged, \
+     and one can erase the topics of another. `kraftlint explain KL975` shows how to save the topics, and \
+     whose directories to move aside.",
 );
 pub(crate) const CHECK_RETENTION: &str = "If the cluster has data, check the value first: once it takes \
     effect, Kafka may permanently delete older messages.";
@@ -81,7 +87,9 @@ pub(crate) fn precaution(model: &Model, finding: &Finding) -> Option<Caution> {
         }
         Precaution::CopyData => COPY_DATA,
         Precaution::MayMove if is_about_node => MAY_MOVE.into(),
-        Precaution::Reassign => "Before you drop a directory that has data, reassign its partitions.".into(),
+        Precaution::Reassign => {
+            "Before you remove a directory that has data, reassign its partitions.".into()
+        }
         Precaution::CheckSegments => {
             "If the broker has data, check the limit first: smaller segments are deleted sooner.".into()
         }

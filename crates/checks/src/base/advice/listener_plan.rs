@@ -219,7 +219,7 @@ pub(crate) fn second_listener<'m>(
     port: u16,
 ) -> Advice {
     let text = format!(
-        "Add a second listener for them that advertises localhost:{port}, and publish that one instead."
+        "Add a second listener for these clients that advertises localhost:{port}, and publish its port instead."
     );
     let plan = ListenerPlan::of(cx, node).filter(|_| all_brokers_publish_alike(cx, node));
     let Some(mut plan) = plan else { return text.into() };
@@ -235,7 +235,7 @@ pub(crate) fn second_listener<'m>(
 
     let mut all = Assignments::of(node);
     plan.assign(&mut all);
-    Advice::from("Give them a second listener.").then(all.advice())
+    Advice::from("Add a second listener for these clients.").then(all.advice())
 }
 
 /// Whether each broker of the cluster can get the same kind of lines. Clients need the new listener on all of them, each at its own port.

@@ -20,7 +20,7 @@ pub(crate) fn advise(cx: &Context<'_>, node: &Node, peers: &[&Node]) -> Option<A
 
     let others = Vec::from_iter(peers.iter().copied().filter(|other| *other != node));
     let values = new_values(node, &others)?;
-    let lead = format!("The voters do not include {node}. To make it a plain broker,");
+    let lead = format!("{node} is not in the voter list. To make it a broker-only node,");
 
     // An edit of a shared line would take the role from the voters, too.
     let advice = if values.iter().any(|(setting, _)| is_shared(cx, setting, &others)) {
@@ -35,7 +35,7 @@ pub(crate) fn advise(cx: &Context<'_>, node: &Node, peers: &[&Node]) -> Option<A
     };
     Some(match node.voters() {
         Some(_) => advice,
-        None => advice.then("Format it with --no-initial-controllers in place of --initial-controllers."),
+        None => advice.then("Format it with --no-initial-controllers instead of --initial-controllers."),
     })
 }
 

@@ -64,7 +64,7 @@ pub(crate) fn assign(cx: &Context<'_>, node: &Node, added: &[&str], new: &mut As
 
 /// How to give the listener `name` a protocol, and all others that lack one.
 pub(crate) fn advice(cx: &Context<'_>, node: &Node, name: &str) -> Advice {
-    const CHOICE: &str = "The protocol is PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.";
+    const CHOICE: &str = "The protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.";
     let (advice, value) = match completed(cx, node, &[]) {
         Some(map) => (Assignments::one(node, MAP, &map).advice(), map),
         None => {

@@ -54,7 +54,7 @@ pub(crate) fn add_variables(finding: &mut Diagnostic, sources: &Sources) {
         }
     }
     if parts.len() <= MOST_VARIABLES && !sources.text(whole).contains(',') {
-        parts.into_iter().for_each(|part| finding.push_trail(part, "goes into that value"));
+        parts.into_iter().for_each(|part| finding.push_trail(part, "used in that value"));
     }
 }
 

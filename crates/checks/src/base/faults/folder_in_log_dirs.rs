@@ -7,7 +7,8 @@ use model::storage::mounts::is_at_or_below;
 use model::storage::volumes::volume_at;
 use reading::container::MountKind;
 
-pub(crate) const HELP: &str = "A broker stops if log.dirs contains a folder that is not a partition, with the error \"… is not in the form of topic-partition\".";
+pub(crate) const HELP: &str = "A broker fails to start if a log directory contains a subdirectory that is not a partition: \"… is \
+     not in the form of topic-partition\".";
 
 pub(crate) fn judge(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Finding> {
     nested(node, dirs)
@@ -42,10 +43,10 @@ fn nested(node: &Node, dirs: &[Dir]) -> Option<Finding> {
         Some(span) => finding.related(span, "the outer directory"),
         None => finding,
     };
-    Some(finding.help(format!(
-        "{HELP} Use directories beside each other, such as {0}/data and {0}/metadata.",
-        outer.path
-    )))
+    Some(
+        finding
+            .help(format!("{HELP} Use sibling directories, such as {0}/data and {0}/metadata.", outer.path)),
+    )
 }
 
 /// Another volume or folder mounted below a log directory.
@@ -101,13 +102,13 @@ fn own_logs(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Finding> {
         Some((value, dir))
     })?;
     let message = format!(
-        "{} writes its own log files below {}, where it keeps its partitions",
+        "{} writes its application logs under {}, where it keeps its partitions",
         node.title(),
         dir.path
     );
     let finding = Finding::at(Code::KL308, value.slice(), message)
         .label("not the name of a partition")
-        .help(format!("{HELP} Set LOG_DIR to a folder outside {}.", dir.path));
+        .help(format!("{HELP} Set LOG_DIR to a directory outside {}.", dir.path));
     Some(match dir.set {
         Some(span) => finding.related(span, "the log directory"),
         None => finding,
@@ -124,20 +125,20 @@ fn whole_volume(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Finding> 
 
     let finding = Finding::at(Code::KL308, volume.target.slice(), full(node, volume.path()))
         .label("the root of the disk")
-        .related_if(volume.file_system, "its root has a folder lost+found");
+        .related_if(volume.file_system, "its root contains lost+found");
     Some(finding.help(HELP).advise(use_subfolders(node, |path| disk_at(path).is_some())))
 }
 
 pub(crate) fn full(node: &Node, dir: &str) -> String {
     format!(
-        "{} uses the root of an ext4 disk as log directory, and {dir}/lost+found is not a partition",
+        "{} uses the root of an ext4 disk as a log directory, and {dir}/lost+found is not a partition",
         node.title()
     )
 }
 
 /// The advice to move each directory that is the top of a disk one level down.
 pub(crate) fn use_subfolders(node: &Node, is_top: impl Fn(&str) -> bool) -> Advice {
-    move_dirs(node, "To use a folder on the disk,", |dir| is_top(dir).then(|| format!("{dir}/logs")))
+    move_dirs(node, "To use a subdirectory of the disk,", |dir| is_top(dir).then(|| format!("{dir}/logs")))
 }
 
 pub(crate) fn is_ext(kind: &str) -> bool {

@@ -5,18 +5,16 @@ use crate::base::prelude::*;
 pub(crate) fn finding(node: &Node, listener: &Listener<'_>, label: &'static str) -> Finding {
     let (name, host, port) = (listener.name, listener.host.as_str(), listener.port_text.as_str());
     let message = format!(
-        "{} cannot open {name} on {host}, because its container does not have this address",
+        "{} cannot bind the listener {name} to {host}, because its container does not have this address",
         node.title()
     );
     let mut finding = Finding::at(Code::KL246, listener.entry, message)
         .label(label)
         .help(format!(
-            "Kafka stops: `Socket server failed to bind to {host}:{port}: Cannot assign requested \
-             address`."
+            "Kafka fails to start: `Socket server failed to bind to {host}:{port}: Cannot assign requested address`."
         ))
         .advise(format!(
-            "Leave out the host in `listeners` ({name}://:{port}), and put the address for clients in \
-             advertised.listeners."
+            "Omit the host in `listeners` ({name}://:{port}), and put the address for clients in advertised.listeners."
         ));
     let advertised = node.advertised().and_then(|(_, all)| all.iter().find(|l| l.name == name));
     if let Some(advertised) = advertised {

@@ -13,12 +13,12 @@ pub(crate) fn judge(
     is_together: bool,
 ) -> Option<Finding> {
     let right = meant(cx, node, host, is_together)?;
-    let message = format!("{} calls itself {host}; did you mean {right}?", node.title());
+    let message = format!("{} uses {host} as its own host name; did you mean {right}?", node.title());
     let finding = Finding::at(code, host, message)
         .label("no file defines this name")
         .severity(Severity::Warning)
-        .help("Unless a name server knows it, nobody can connect (UnknownHostException).")
-        .advise(format!("Write {right}."))
+        .help("Unless DNS resolves this name, nothing can connect to the node (UnknownHostException).")
+        .advise(format!("Change it to {right}."))
         .replacing(host, right);
     Some(finding)
 }

@@ -5,12 +5,12 @@ use std::borrow::Cow;
 use crate::base::prelude::*;
 use model::links::{Barrier, Link};
 
-const WHY: &str = "The other nodes look for a controller only at its address in this list. They cannot ask this one for its \
-    vote, and if it is elected, brokers cannot register.";
-const CORRECT_ENTRY: &str = "On every node, change the entry to an address where the others can reach the controller listener of this \
-                             node.";
-const ID_OR_ADDRESS: &str = "Either the id of this node or an address is wrong. If it has data, keep the id in its \
-    meta.properties, and correct the addresses.";
+const WHY: &str = "The other nodes only contact a controller at its address in the voter list. They cannot request this \
+     controller's vote, and if it becomes the leader, brokers cannot register.";
+const CORRECT_ENTRY: &str =
+    "On every node, change the entry to an address at which this node's controller listener is reachable.";
+const ID_OR_ADDRESS: &str = "Either this node's id or one of the addresses is wrong. If the node has data, keep the id in its \
+     meta.properties, and correct the addresses.";
 const PUBLISH: &str =
     "Publish the port of the controller listener, and use the published port in the entry on every node.";
 
@@ -50,35 +50,34 @@ impl<'m> Fault<'m> {
                 fault.show(its_id()?, format!("this is node {id}"));
                 fault.advice = ID_OR_ADDRESS.into();
                 format!(
-                    "at {host}, but {node}, which has that id, is at {}, the address of voter {}",
+                    "at {host}, but node {id} is {node}, whose address {} is listed for voter {}",
                     own.host, voter.id_text
                 )
             }
             Barrier::AtOtherAddress(own) => {
                 fault.show(own.entry, format!("node {id} is at {}", own.host));
                 fault.severity = Severity::Warning;
-                fault.advice =
-                    "Unless the machine has both addresses, use the same one in both places.".into();
+                fault.advice = "Use the same address in both places, unless the machine has both.".into();
                 format!("at {host}, but {node} is at {}", own.host)
             }
             Barrier::WrongPort { through: Some((entry, target)), listener } => {
-                fault.show(entry.text.slice(), format!("leads to port {target} of the container"));
+                fault.show(entry.text.slice(), format!("maps to container port {target}"));
                 fault.show_listeners(id, &listeners);
                 fault.advice = PUBLISH.into();
                 format!(
-                    "on port {port}, which leads to port {target} of {node}; {}",
+                    "on port {port}, which maps to port {target} of {node}; {}",
                     there(listener, "nothing listens on that port")
                 )
             }
             Barrier::WrongPort { through: None, listener } => {
                 fault.show_listeners(id, &listeners);
                 if let Some(other) = listener {
-                    fault.show(other.entry, "this serves clients, not the quorum");
+                    fault.show(other.entry, "a broker listener, not the controller listener");
                 }
                 let ports: Option<Vec<&str>> = listeners.iter().map(|own| own.port_text.known()).collect();
-                let there = there(listener, "it does not listen on that port");
+                let there = there(listener, "the node does not listen on that port");
                 format!(
-                    "on port {port}, but {there}; the controller listener of {node} is on {}",
+                    "on port {port}, but {there}; the controller listener of {node} is on port {}",
                     ports?.join(", ")
                 )
             }
@@ -94,7 +93,7 @@ impl<'m> Fault<'m> {
                 fault.show(own.entry, "bound to another address");
                 fault.severity = Severity::Warning;
                 fault.advice =
-                    "Use the same address in both places, or leave the host out of the listener.".into();
+                    "Use the same address in both places, or omit the host from the listener.".into();
                 format!("at {host}:{port}, but {node} listens only on {}", own.host)
             }
             _ => return None,

@@ -16,7 +16,7 @@ impl Difference {
     pub(crate) fn words(self, mechanism: &str) -> (String, &'static str) {
         match self {
             Difference::Password => {
-                ("with another password".to_owned(), "Use the same password in both places.")
+                ("with a different password".to_owned(), "Use the same password in both places.")
             }
             Difference::Mechanism => {
                 (format!("without a password for {mechanism}"), "Create the user for this mechanism, too.")

@@ -74,7 +74,8 @@ pub(crate) fn legacy_image(cx: &Context<'_>, node: &Node, other_tag: Option<&str
     entries.push(Entry::new(["global", "security", "allowInsecureImages"], "true"));
 
     let text = format!(
-        "Copies remain at bitnamilegacy/kafka, but get no more fixes. To select and allow them, merge these lines into {}:",
+        "The old images are still available as bitnamilegacy/kafka, but get no more fixes. To use them, \
+         merge these lines into {}:",
         values_of(cx, node)
     );
     Some(Advice::from(text).then(Advice::Lines(nested(&entries))))
@@ -93,6 +94,7 @@ fn values_of(cx: &Context<'_>, node: &Node) -> String {
 /// The chart's server.properties is no file that its user can edit.
 pub(crate) fn instead_of_variables(cx: &Context<'_>, node: &Node) -> Option<&'static str> {
     (Form::of(cx, node) == Form::BitnamiValues).then_some(
-        "Kafka never sees these variables, because the chart mounts a file that it makes from its values. Replace them with settings.",
+        "Kafka never sees these variables, because the chart mounts a file that it generates from its \
+         values. Replace them with settings.",
     )
 }

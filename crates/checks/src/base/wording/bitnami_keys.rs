@@ -14,10 +14,12 @@ pub(crate) fn key_in_values(model: &Model, finding: &Finding) -> Option<String> 
     let (node, release) = nodes.find_map(|node| Some((node, release_of(model, node)?)))?;
 
     match finding.code {
-        Code::KL606 => Some(format!("In the values, the image is {}.", key(release, "image.repository"))),
+        Code::KL606 => {
+            Some(format!("In the Helm values, the image is set by {}.", key(release, "image.repository")))
+        }
         Code::KL115 => advice(node, release, "node.id"),
         Code::KL616 => Some(format!(
-            "In the values, do that by setting {} to true.",
+            "In the Helm values, do that by setting {} to true.",
             key(release, "service.headless.publishNotReadyAddresses")
         )),
         Code::KL615 => Some(memory(node, release, model)),
@@ -30,7 +32,7 @@ pub(super) fn values(release: &BitnamiRelease) -> String {
     release
         .parent_key
         .as_ref()
-        .map_or_else(|| "the values".to_owned(), |parent| format!("the values below `{parent}`"))
+        .map_or_else(|| "the values".to_owned(), |parent| format!("the values under `{parent}`"))
 }
 
 /// `None` if the user has written the setting as such.
@@ -54,7 +56,7 @@ fn advice(node: &Node, release: &BitnamiRelease, setting: &str) -> Option<String
             ))
         }
         _ => Some(format!(
-            "In the values, settings for server.properties go under {}.",
+            "In the Helm values, settings for server.properties go under {}.",
             key(release, bitnami_chart::settings_key(version))
         )),
     }
@@ -66,5 +68,5 @@ fn memory(node: &Node, release: &BitnamiRelease, model: &Model) -> String {
     let role = ["controller", "broker"].into_iter().find(|role| set.ends_with(role));
     let path = |name: &str| role.map_or_else(|| name.to_owned(), |role| format!("{role}.{name}"));
     let [heap, limit] = ["heapOpts", "resources.limits.memory"].map(|name| key(release, &path(name)));
-    format!("In the values, the keys for that are {limit} and {heap}.")
+    format!("In the Helm values, use the keys {limit} and {heap}.")
 }

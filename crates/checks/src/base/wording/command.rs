@@ -8,7 +8,7 @@ use reading::text::HOLE;
 /// What to put in place of each blank.
 const BLANKS: &[(&str, &str)] = &[
     ("BROKER", "the host of a broker"),
-    ("CLUSTER_ID", "the cluster.id in the meta.properties of a node that runs"),
+    ("CLUSTER_ID", "the cluster.id in the meta.properties of a running node"),
     ("CONTAINER", "its name in `docker ps -a`"),
     ("COMPOSE_FILE", "the path of the compose file"),
     ("ENV_FILE", "the path of the node's env file"),

@@ -50,7 +50,10 @@ const COMPOSE: Wording = Wording {
     single_file: "at its own path",
     writable: |folders| {
         let entries = Vec::from_iter(folders.iter().map(|folder| format!("\"{folder}:uid=1000,gid=1000\"")));
-        format!("give Kafka's user the folders that it writes to: tmpfs: [{}]", entries.join(", "))
+        format!(
+            "make the directories that Kafka writes to writable for its user: tmpfs: [{}]",
+            entries.join(", ")
+        )
     },
     with_option: |words| format!("Give the service this command: {words:?}."),
 };
@@ -91,7 +94,7 @@ const KUBERNETES: Wording = Wording {
 
 /// Without a container, only a few of the words are ever asked for.
 const HOST: Wording = Wording {
-    variables: "where the program is started",
+    variables: "where the process is started",
     own_name: "its host name or IP address",
     dollar: DOLLAR_IN_SHELL,
     ..COMPOSE

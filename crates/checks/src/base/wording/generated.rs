@@ -66,7 +66,7 @@ fn in_values(release: &BitnamiRelease, node: &Node, part: Part) -> Option<String
 
 fn values(release: &BitnamiRelease) -> String {
     match &release.parent_key {
-        Some(parent) => format!("the values below `{parent}`"),
+        Some(parent) => format!("the values under `{parent}`"),
         None => "the values".to_owned(),
     }
 }
@@ -93,13 +93,13 @@ pub(crate) fn fixed_quorum(cx: &Context<'_>, node: &Node, grows: bool) -> Option
     match Form::of(cx, node) {
         Form::CpAnsible if grows => Some(
             "cp-ansible formats a new controller with a new random cluster id, so it cannot join, but the \
-             others count on its vote.",
+             others need its vote.",
         ),
         Form::ConfluentOperator if node.voters().is_some() => {
             Some("Confluent's operator cannot add or remove the controllers of a static quorum.")
         }
         Form::ConfluentOperator if !grows => {
-            Some("Confluent's operator rejects fewer replicas of a KRaftController.")
+            Some("Confluent's operator rejects scaling down a KRaftController.")
         }
         _ => None,
     }

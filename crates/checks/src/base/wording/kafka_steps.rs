@@ -20,7 +20,7 @@ use model::change::NodeChange;
 use model::storage::disks::DataDir;
 
 const WITHOUT_VOTERS: &str = "--no-initial-controllers";
-const NO_WAY_BACK: &str = "After that, there is no way back to an older release.";
+const NO_WAY_BACK: &str = "After that, you cannot downgrade to an older release.";
 
 /// Gives the lines that go around those of the platform.
 pub(super) struct KafkaSteps<'s, 'm> {
@@ -272,9 +272,10 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
 
     fn vote_again(&self, new: &Node, step: &Step<'m>) -> Option<String> {
         Some(format!(
-            "On another disk, {new} may only be an observer, so that the next failure could lose the quorum. {} Repeat \
-             it until {new} has a row with a Lag of 0. If that row says Observer, make the node a voter again before you \
-             go on, with remove-controller and add-controller: see step 4 of {ONE_STARTS_EMPTY}.",
+            "On another disk, {new} may only be an observer, so that the next failure could lose the \
+             quorum. {} Repeat it until {new} has a row with a Lag of 0. If that row says Observer, make \
+             the node a voter again before you go on, with remove-controller and add-controller: see step \
+             4 of {ONE_STARTS_EMPTY}.",
             list_lags(&self.tools(Some(step))?, "When it has started,")
         ))
     }
@@ -339,7 +340,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     }
 
     fn fill_brokers(&self) -> Option<String> {
-        const STAYS_EMPTY: &str = "Kafka moves no partition to a new broker by itself.";
+        const STAYS_EMPTY: &str = "Kafka does not move partitions to a new broker automatically.";
         let had_brokers = self.cluster.earlier().any(Node::serves_clients);
         if !had_brokers || !self.cluster.nodes.iter().any(|node| self.adds_broker(node)) {
             return None;

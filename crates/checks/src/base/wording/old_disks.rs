@@ -61,8 +61,8 @@ pub(crate) fn retain_claims<'m>(model: &Model, nodes: impl IntoIterator<Item = &
 
 /// What must come before these later nodes start again, perhaps on a disk whose files have been moved.
 pub(crate) fn lift_partition<'m>(model: &Model, nodes: impl IntoIterator<Item = &'m Node>) -> Option<String> {
-    let sentence = "Set rollingUpdate.partition to 0 in the new files, or the pods below it start again with \
-                    their old settings.";
+    let sentence = "Set rollingUpdate.partition to 0 in the new files, or pods with a lower ordinal restart with \
+         their old settings.";
     nodes.into_iter().any(|node| is_held_back(model, node)).then(|| sentence.to_owned())
 }
 

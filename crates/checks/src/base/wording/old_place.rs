@@ -161,9 +161,9 @@ fn look_up_volume(new: &Node, key: &Text, target: &str, is_mounted: bool) -> Str
     let mount = if is_mounted { String::new() } else { format!(", and mount it as `{key}:{target}`") };
     let each = if new.host.is_some() { " If it differs between the hosts, use a variable." } else { "" };
     format!(
-        "to look up the old volume's real name, run `docker volume ls --filter dangling=false` on each host \
-         before you deploy. Write that as `name:` in the volume's declaration{mount}.{each} If this finding is \
-         left then, accept it."
+        "to look up the old volume's real name, run `docker volume ls --filter dangling=false` on each \
+         host before you deploy. Write that as `name:` in the volume's declaration{mount}.{each} If this \
+         finding remains after that, accept it."
     )
 }
 

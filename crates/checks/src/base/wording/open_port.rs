@@ -22,7 +22,7 @@ pub(super) fn word(cx: &Context<'_>, port: &PortToOpen) -> Vec<HelpPart> {
     };
 
     let sentence = if replacement.is_some() {
-        format!("{action}, in place of the current mapping of port {container_port}.")
+        format!("{action}, instead of the current mapping of port {container_port}.")
     } else {
         format!("{action}.")
     };

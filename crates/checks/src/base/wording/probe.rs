@@ -30,13 +30,15 @@ pub(crate) fn terms(kind: CheckKind) -> Terms {
         name: "a probe",
         fails,
         timeout: "timeoutSeconds",
-        use_shell: "Write \"sh\" and \"-c\", then the whole command as one string.",
+        use_shell: "Use \"sh\" and \"-c\", followed by the whole command as one string.",
     };
     match kind {
-        CheckKind::Container => container("Write CMD-SHELL for CMD, then the whole command as one string."),
+        CheckKind::Container => {
+            container("Use CMD-SHELL instead of CMD, followed by the whole command as one string.")
+        }
         CheckKind::Dockerfile => container("Write the command as a plain line after CMD, not as a list."),
         CheckKind::Readiness => probe("The pod never becomes ready."),
-        CheckKind::Liveness => probe("The pod is restarted again and again."),
+        CheckKind::Liveness => probe("The pod keeps restarting."),
     }
 }
 
@@ -99,7 +101,7 @@ pub(super) fn word(cx: &Context<'_>, new: &NewProbe) -> Vec<HelpPart> {
         (ProbeChange::Timeout(seconds), Syntax::Probe) => {
             format!("Set `timeoutSeconds: {seconds}` in this probe.")
         }
-        (ProbeChange::Timeout(seconds), Syntax::Options) => format!("Write `--health-timeout {seconds}s`."),
+        (ProbeChange::Timeout(seconds), Syntax::Options) => format!("Use `--health-timeout {seconds}s`."),
         // The limit of the service overrides that of its Dockerfile.
         (ProbeChange::Timeout(seconds), Syntax::Keys | Syntax::Dockerfile) => {
             format!("Write `timeout: {seconds}s`.")

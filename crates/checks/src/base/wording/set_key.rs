@@ -111,7 +111,7 @@ fn in_own_file(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPart> 
 /// `what` to do with the lines of `new`, after what to do with its published port.
 pub(crate) fn with_moved_port(cx: &Context<'_>, new: &NewValues, what: String) -> String {
     match moved_entries(cx, new) {
-        Some((old, moved)) => format!("publish \"{moved}\" in place of \"{old}\", and {what}"),
+        Some((old, moved)) => format!("publish \"{moved}\" instead of \"{old}\", and {what}"),
         None => what,
     }
 }

@@ -131,7 +131,7 @@ impl<'m> NodeStarts<'m> {
         for (file, all) in by_file {
             let what = match file.map(|file| argument(file, "")).filter(|file| !file.is_empty()) {
                 Some(file) => format!("the variables of {file}"),
-                None => "the variables that the start loads".to_owned(),
+                None => "the variables that your start command loads".to_owned(),
             };
             let is_certain = self.is_in_all(all.iter().map(|(number, one)| (*number, one.is_certain)));
             withheld.push(Withheld {
@@ -163,7 +163,7 @@ impl<'m> NodeStarts<'m> {
             [] => return None,
             all if all.iter().all(|one| one.is_certain) => "",
             [only] if !only.what.contains(' ') => ", if your start command sets it",
-            _ => ", as far as your start command sets them",
+            _ => ", if your start command sets them",
         };
         let mut by_places = Groups::default();
         for Withheld { what, places, .. } in withheld {

@@ -25,18 +25,18 @@ fn finding(code: Code, node: &Node, (kind, port): (&str, u16), wall: Wall<'_>, w
         {
             address.to_string()
         }
-        _ => "its peers".to_owned(),
+        _ => "the other nodes".to_owned(),
     };
-    let message = format!("the firewall of {node} does not let {callers} reach the {kind} port {port}");
+    let message = format!("the firewall of {node} blocks {callers} from reaching the {kind} port {port}");
 
     let label = match (rule.action, firewall.manager) {
-        (Action::Deny, _) => "blocks it",
-        (Action::Lost(Loss::Inactive), _) => "needs --permanent, and a reload after it",
+        (Action::Deny, _) => "blocks the port",
+        (Action::Lost(Loss::Inactive), _) => "needs --permanent, followed by a reload",
         (Action::Lost(Loss::Removed), _) => "removes the rule that allows it",
-        (Action::Lost(Loss::SourcePort), _) => "names the port that a connection comes from",
+        (Action::Lost(Loss::SourcePort), _) => "matches the source port, not the destination port",
         (Action::Lost(Loss::Refused), Manager::Ufw) => "ufw rejects this rule as invalid",
         (Action::Lost(Loss::Refused), Manager::Firewalld) => "firewalld rejects this rule as invalid",
-        (Action::DenyRest | Action::Allow, _) => "blocks all that no rule allows",
+        (Action::DenyRest | Action::Allow, _) => "blocks everything that no rule allows",
     };
 
     let is_task = node.host.as_ref().is_some_and(|host| host.place.is_some());
@@ -55,7 +55,7 @@ fn finding(code: Code, node: &Node, (kind, port): (&str, u16), wall: Wall<'_>, w
     let advice = if is_task {
         format!("{}: {line}", capitalized(&edit))
     } else {
-        format!("If this script sets up its host, {edit}: {line}")
+        format!("If this script sets up the node's host, {edit}: {line}")
     };
 
     Finding::new(code, rule.place, message)

@@ -6,8 +6,8 @@ use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use reading::jinja::{StandIn, StandInKind};
 
-pub(super) const HELP: &str = "Nodes with different ids reject each other (INCONSISTENT_CLUSTER_ID). Run kafka-storage \
-                    random-uuid once, and give its result to every node as the cluster id.";
+pub(super) const HELP: &str = "Nodes with different cluster ids reject each other (INCONSISTENT_CLUSTER_ID). Run kafka-storage \
+     random-uuid once, and use the result as the cluster id of every node.";
 
 /// The id of one node.
 struct Generated<'m> {
@@ -73,5 +73,5 @@ fn derived_apart(derived: &[Generated<'_>]) -> Option<Finding> {
         return None;
     }
     let message = format!("the nodes of one cluster derive {count} different cluster ids");
-    Some(finding(Code::KL130, derived, message)?.label("made from a value that differs between the hosts"))
+    Some(finding(Code::KL130, derived, message)?.label("derived from a value that differs between the hosts"))
 }

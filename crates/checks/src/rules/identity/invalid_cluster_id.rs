@@ -37,7 +37,7 @@ fn stored_otherwise(cx: &OneCluster<'_>, node: &Node, id: Slice<'_>, stored: &st
     let message = format!("Kafka 3.6 and earlier store the cluster id `{id}` as `{stored}`");
     is_new.then(|| {
         Finding::at(Code::KL132, id, message)
-            .label("the last letter differs")
+            .label("the last character differs")
             .related(volume.name.span(), "may hold data of an earlier release")
             .help(format!(
                 "{} compares the two, and does not start with data that an earlier release formatted: \"Invalid cluster.id\". In that case, set \
@@ -65,8 +65,9 @@ fn left_placeholder(cx: &OneCluster<'_>, id: Slice<'_>, versions: VersionSet) ->
     let finding = Finding::at(Code::KL132, id, format!("the cluster id is still the placeholder `{text}`"))
         .label("no script replaces it")
         .help(
-            "Up to Kafka 3.6, kafka-storage format refuses such an id. Generate one with kafka-storage random-uuid, and use \
-             it on every node. If a node has data, use the cluster.id in its meta.properties instead.",
+            "Up to Kafka 3.6, kafka-storage format rejects such an id. Generate a valid one with \
+             kafka-storage random-uuid, and use it on every node. If a node has data, use the cluster.id \
+             in its meta.properties instead.",
         );
     Some(finding.severity(Severity::Warning).key("cluster.id"))
 }
@@ -103,11 +104,12 @@ fn judge(cx: &OneCluster<'_>, node: Option<&Node>, versions: VersionSet, id: &Cl
     let finding = Finding::at(Code::KL132, value, message)
         .label("not a 16-byte UUID in URL-safe base64")
         .help(if is_refused {
-            "Up to Kafka 3.6, kafka-storage format refuses such an id. Generate one with kafka-storage random-uuid, and use it on \
-             every node."
+            "Up to Kafka 3.6, kafka-storage format rejects such an id. Generate a valid one with \
+             kafka-storage random-uuid, and use it on every node."
         } else if versions.meets(checking) {
-            "Up to Kafka 3.6, kafka-storage format refuses such an id; later releases accept any text. If you run 3.6 or earlier, set \
-             --kafka-version and generate an id with kafka-storage random-uuid."
+            "Up to Kafka 3.6, kafka-storage format rejects such an id; later releases accept any text. If \
+             you run 3.6 or earlier, set --kafka-version and generate an id with kafka-storage \
+             random-uuid."
         } else {
             "Kafka 3.7 and later accept any text, so this works if every node has the same id. Do not change the id of a cluster \
              that is already formatted. For a new cluster, kafka-storage random-uuid generates an id that all releases accept."

@@ -32,7 +32,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let id = OnceCell::new();
     let set = |nodes: &[&Node], mut finding: Finding| {
         for (_, value) in nodes.iter().filter_map(|node| node.variable(variable(node))) {
-            finding = finding.related(value.span(), "an empty value counts as not set");
+            finding = finding.related(value.span(), "an empty value is treated as unset");
         }
         let Some(id) = id.get_or_init(|| id_for(cx)) else { return finding };
         let mut edits: Vec<Edit> = Vec::new();
@@ -49,7 +49,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
     for node in lacking(MissingId::Refused) {
         let name = variable(node);
-        let message = format!("{node} has no {name}, and its image does not start without one");
+        let message = format!("{node} does not set {name}, and its image cannot start without it");
         let finding = Finding::new(Code::KL131, node.anchor, message)
             .label(format!("{name} is not set"))
             .effect(Effect::RefusesStart, Some(RefusedBy::Image))
@@ -57,7 +57,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             .key("cluster.id");
         let finding = with_misnamed(node, finding);
         let help = copy_from_others(cx, &[node]).unwrap_or_else(|| {
-            format!("Set {name} to the same id on every node of the cluster. kafka-storage random-uuid generates one.")
+            format!("Generate an id with `kafka-storage random-uuid`, and set {name} to it on every node.")
         });
         out.push(set(&[node], finding.help(help)));
     }
@@ -92,13 +92,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         join_nodes(random.iter())
     );
     let advice = copy_from_others(cx, &random).unwrap_or_else(|| {
-        format!("Set {variable} on every node to one id from kafka-storage.sh random-uuid.")
+        format!("Generate an id with `kafka-storage.sh random-uuid`, and set {variable} to it on every node.")
     });
     let mut finding = Finding::new(Code::KL131, first.anchor, message)
         .label(format!("{variable} is not set"))
         .help(format!(
-            "Nodes with different ids never form a cluster (INCONSISTENT_CLUSTER_ID), and a node that has \
-             started keeps its id. {advice}"
+            "Nodes with different cluster ids cannot form a cluster (INCONSISTENT_CLUSTER_ID), and each \
+             node keeps the id that it first started with. {advice}"
         ))
         .precaution(OTHER_CLUSTER_ID)
         .key("cluster.id");
@@ -125,12 +125,13 @@ fn empty(node: &Node) -> Finding {
             "Confluent's images up to 8.0 do not start without it, and later ones use an empty id. ",
         ),
     };
-    Finding::new(Code::KL131, node.anchor, format!("{node} has no {name}, so its cluster id is empty"))
+    Finding::new(Code::KL131, node.anchor, format!("{node} does not set {name}, so its cluster id is empty"))
         .severity(severity)
         .effect(Effect::Misbehaves, None)
         .help(format!(
-            "{older}With an empty id, Kafka cannot tell this cluster apart from another one that has no id. Before the first start, set {name} to the same id on every node; \
-             kafka-storage random-uuid generates one."
+            "{older}With an empty id, Kafka cannot tell this cluster apart from another one that has no \
+             id. Before you first start the cluster, generate an id with `kafka-storage random-uuid`, and \
+             set {name} to it on every node."
         ))
 }
 
@@ -145,7 +146,7 @@ fn formatted_twice(node: &Node, id: &ClusterId) -> Finding {
     Finding::new(
         Code::KL131,
         node.anchor,
-        format!("{node} has no {name}, and its image ignores the id in your format command"),
+        format!("{node} does not set {name}, and its image ignores the id in your format command"),
     )
     .related(id.span, "not the id that the image uses")
     .effect(Effect::RefusesStart, Some(RefusedBy::Image))
@@ -159,10 +160,11 @@ fn rejected(cx: &OneCluster<'_>, node: &Node, other: &Node, id: &ClusterId) -> F
     let name = variable(node);
     let advice =
         copy_from_others(cx, &[node]).unwrap_or_else(|| format!("Set {name} to the same id on every node."));
-    Finding::new(Code::KL131, node.anchor, format!("{node} has no {name}, but {other} has one"))
+    Finding::new(Code::KL131, node.anchor, format!("{node} does not set {name}, but {other} does"))
         .related(id.span, format!("the id of {other}"))
         .help(format!(
-            "The node stops, or gets an empty id that the others reject (INCONSISTENT_CLUSTER_ID). {advice}"
+            "The node either fails to start, or gets an empty cluster id that the other nodes reject \
+             (INCONSISTENT_CLUSTER_ID). {advice}"
         ))
 }
 

@@ -21,7 +21,7 @@ fn in_shared_script(cx: &OneCluster<'_>) -> Option<Finding> {
     let message = "each node that this script formats gets its own random cluster id";
     let drawn = drawn_id(first)?;
     let mut finding = Finding::new(Code::KL133, drawn.place, message)
-        .label("a new id each time")
+        .label("generates a new id on each run")
         .help(HELP)
         .precaution(OTHER_CLUSTER_ID)
         .severity(Severity::Warning)
@@ -71,7 +71,7 @@ fn in_own_commands(cx: &OneCluster<'_>) -> Option<Finding> {
     if is_in_loop || places.len() > 1 && !(has_choice && is_alone()) || own_each > 1 || is_repeated {
         let message = "several nodes are each formatted with their own random cluster id";
         let mut finding = Finding::new(Code::KL133, span, message)
-            .label("a new id each time")
+            .label("generates a new id on each run")
             .help(HELP)
             .precaution(OTHER_CLUSTER_ID)
             .key("cluster.id");
@@ -87,16 +87,17 @@ fn in_own_commands(cx: &OneCluster<'_>) -> Option<Finding> {
     let may_pass = |format: &Format| format.looks_for_meta || format.is_optional;
     let formats_again = |n: &&Node| !n.formats.iter().any(may_pass) && keeps_data(cx, n);
     let node = node.filter(formats_again)?;
-    let message = format!("{node} gets a new random cluster id at each start, but keeps its data directory");
+    let message =
+        format!("{node} gets a new random cluster id every time it starts, but keeps its data directory");
     let finding = Finding::new(Code::KL133, span, message)
-    .label("a new id at each start")
-    .help(
-        "At the second start the new id does not match the one in the directory, and kafka-storage format stops. Use a fixed id \
-         and --ignore-formatted. If the directory is already formatted, take the id from its meta.properties; otherwise generate \
-         one with kafka-storage random-uuid.",
-    )
-    .key("cluster.id")
-    .effect(Effect::RefusesStart, Some(RefusedBy::Format));
+        .label("generates a new id on each run")
+        .help(
+            "On the first restart, the new id does not match the one in the data directory, so kafka-storage \
+         format fails. Use a fixed id and --ignore-formatted. If the directory is already formatted, take \
+         the id from its meta.properties; otherwise generate one with kafka-storage random-uuid.",
+        )
+        .key("cluster.id")
+        .effect(Effect::RefusesStart, Some(RefusedBy::Format));
     refusal(node, VersionSet::since((3, 7, 0)), RefusedBy::Format, finding)
 }
 

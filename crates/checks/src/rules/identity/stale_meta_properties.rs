@@ -65,7 +65,7 @@ fn one(cx: &OneNode<'_>, meta: &Meta, out: &mut Sink) {
             VersionSet::all(),
             Finding::new(Code::KL134, start, "meta.properties has no cluster.id")
                 .label("cluster.id is missing")
-                .help("Kafka refuses a directory without a cluster id.")
+                .help("Kafka rejects a directory without a cluster id.")
                 .advise("Add the line cluster.id= with the id of the cluster.")
                 .key("cluster.id")
                 .breaks(&[FoundingCheck::ClusterId]),

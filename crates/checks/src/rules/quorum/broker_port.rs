@@ -16,7 +16,8 @@ pub(super) fn correct_voter(cx: &OneCluster<'_>, entries: &[&Link<'_>], mut find
     let is_alone = cx.cluster.nodes.len() == 1 && cx.links.listed.len() == 1;
     finding.advice.truncate(1);
     if is_alone {
-        finding = finding.help("The broker looks for its controller at this address, so it never registers.");
+        finding =
+            finding.help("The broker cannot reach a controller at this address, so it never registers.");
     }
 
     let lead = if is_alone { "" } else { "On every node," };

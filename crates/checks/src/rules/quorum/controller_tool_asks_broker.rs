@@ -47,11 +47,11 @@ fn at_voter(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Finding> {
     let voter = voters.find(|voter| voter.host() == Some(asked.host) && voter.port() == Some(asked.port))?;
     let message = format!("--bootstrap-server needs a broker, but {} is a controller", asked.place);
     let finding = Finding::at(Code::KL802, asked.place, message)
-        .label("answered by a controller")
+        .label("this is a controller")
         .related_value(voter.entry, "the same address as a voter")
         .severity(Severity::Warning)
-        .help("The tool fails, because a controller does not answer clients.")
-        .advise("Write the address of a broker.")
+        .help("The tool fails, because a controller does not accept client requests.")
+        .advise("Use the address of a broker.")
         .key("--bootstrap-server");
     Some(finding)
 }
@@ -79,8 +79,8 @@ fn judge(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Finding> {
     let (node, listener) = nodes.iter().zip(listeners?).next()?;
     let right = node.controller_listeners().unwrap_or_default().first().and_then(|l| l.port());
     let advice = match right {
-        Some(right) => format!("Write {host}:{right}, or use --bootstrap-server."),
-        None => "Write the address of a controller, or use --bootstrap-server.".to_owned(),
+        Some(right) => format!("Use {host}:{right}, or switch to --bootstrap-server."),
+        None => "Use the address of a controller, or use --bootstrap-server.".to_owned(),
     };
     Some(finding(node, asked.place, listener.entry, port, &advice))
 }
@@ -92,11 +92,11 @@ fn listener_for_clients(node: &Node, port: u16) -> Option<Listener<'_>> {
 
 fn finding(node: &Node, asked: Slice<'_>, listener: Slice<'_>, port: u16, advice: &str) -> Finding {
     let message =
-        format!("{OPTION} needs a controller, but port {port} of {} is a listener for clients", node.title());
+        format!("{OPTION} needs a controller, but port {port} of {} is a client listener", node.title());
     Finding::at(Code::KL150, asked, message)
-        .label("answered by a broker")
-        .related_value(listener, "the listener for clients")
-        .help(format!("The tool fails, because a broker does not answer requests for controllers. {advice}"))
+        .label("this is a broker")
+        .related_value(listener, "the client listener")
+        .help(format!("The tool fails, because a broker does not accept controller requests. {advice}"))
         .key(OPTION)
         .node(node)
 }

@@ -12,10 +12,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let message =
             format!("voters {} and {} have the same address {host}:{port}", first.id_text, second.id_text);
         let finding = Finding::at(Code::KL136, second.address.host, message)
-            .label("the same as before")
+            .label("duplicate address")
             .related_value(first.address.host, "also here")
             .help("One address cannot reach two different controllers, so no leader is elected.")
-            .advise("Give each controller an address of its own, not a name that replicas share.")
+            .advise("Give each controller its own address, not a name that several replicas share.")
             .key("controller.quorum.voters");
         out.push(cx.about(list.node(), finding));
         return;
@@ -44,10 +44,12 @@ fn in_initial_controllers(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
         );
         let finding = Finding::at(Code::KL136, second.entry, message)
             .severity(Severity::Warning)
-            .label("the same as before")
+            .label("duplicate address")
             .related_value(first.entry, "also here")
             .help("The other voters reach only one of the two.")
-            .advise("Give each its own address in --initial-controllers, before you format the nodes.")
+            .advise(
+                "Give each controller its own address in --initial-controllers, before you format the nodes.",
+            )
             .key("controller.quorum.bootstrap.servers");
         return Some(cx.about(node, finding));
     }

@@ -19,8 +19,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             };
             let (why, advice) = match same {
                 true => (
-                    "Kafka counts it once.",
-                    "If another controller was meant, correct the entry; otherwise remove it.",
+                    "Kafka ignores the duplicate.",
+                    "If you meant another controller, correct the entry; otherwise remove it.",
                 ),
                 false => (
                     "The quorum has one voter fewer than the list suggests, because Kafka ignores the \

@@ -131,7 +131,7 @@ fn of_unknown_node(versions: VersionSet, newer: Option<NewerRelease>, format: &F
     for (mut fault, on) in meant(storage_tool::faults(&format.words, &server, versions), versions) {
         let all = versions.within(on);
         if !all {
-            fault.message = format!("{} (refused by Kafka {})", fault.message, on.describe());
+            fault.message = format!("{} (rejected by Kafka {})", fault.message, on.describe());
         }
         let finding = place(format, &fault).effect(Effect::RefusesStart, Some(RefusedBy::Format));
         let finding = finding.severity(if all { Severity::Error } else { Severity::Warning });
@@ -182,7 +182,7 @@ fn place(format: &Format, fault: &Fault) -> Finding {
     };
     let help = match code {
         Code::KL126 | Code::KL127 => {
-            format!("The directory is not formatted, so the node does not start. {}", fault.help)
+            format!("The directory is not formatted, so the node cannot start. {}", fault.help)
         }
         _ => fault.help.to_owned(),
     };

@@ -38,7 +38,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             continue;
         };
         let message = format!(
-            "the storage of {} is not formatted, because the script formats it with another file",
+            "the storage of {} is not formatted, because the script formats it with a different configuration file",
             node.title()
         );
         let finding = Finding::at(Code::KL129, formatted.slice(), message)
@@ -75,8 +75,11 @@ pub(crate) fn too_early(cx: &OneNode<'_>, out: &mut Sink) {
     );
     let finding = Finding::at(Code::KL129, lost, message)
         .label("the format command does not see this value")
-        .related(format.tool, "takes log.dirs from its file, as it is at this point")
-        .help("Kafka stops with \"No readable meta.properties files found\". Put this value of log.dirs into the file before it is formatted.");
+        .related(format.tool, "reads log.dirs from the file as it is at this point")
+        .help(
+            "Kafka stops with \"No readable meta.properties files found\". Put this value of log.dirs into \
+             the file before the format command runs.",
+        );
     out.push(finding.key("log.dirs"));
 }
 

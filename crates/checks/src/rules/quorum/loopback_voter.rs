@@ -17,17 +17,18 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let host = first.asked.address.host.as_str();
     let id = first.asked.entry.as_str().split('@').next().unwrap_or_default();
     let message = format!(
-        "{} looks for voter {id} at {host}, which is itself, but the nodes of this cluster do not share a network stack",
+        "{} looks for voter {id} at {host}, which is its own loopback address, but the nodes do not share \
+         a network namespace",
         first.from.title(),
     );
     // The name of a container does not count on other machines.
     let is_together = cx.members().all(|other| project_of(other) == project_of(first.from));
     let name = cx.wording(if is_together { first.from.process } else { None }).own_name;
     let mut finding = Finding::at(Code::KL120, first.asked.entry, message)
-        .label("to each node, this means itself")
+        .label("on each node, this is the node itself")
         .help(match hits.len() < cx.listed().len() {
             true => "A node that looks for a voter at its own address never reaches that voter.",
-            false => "Each node talks only to itself, so they never elect a common leader, and all of them shut down.",
+            false => "Each node only connects to itself, so they never elect a common leader, and all of them shut down.",
         })
         .advise(format!("List each controller by an address that every node can reach, such as {name}."))
         .key("controller.quorum.voters");

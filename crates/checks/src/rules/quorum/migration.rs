@@ -74,9 +74,9 @@ fn lacking(node: &Node, message: String) -> Finding {
 /// The controllers of a migration must be nodes of their own (documentation of 3.4 to 3.9).
 fn combined(node: &Node, flag: &Setting) -> Finding {
     let message =
-        format!("{} is set to migrate from ZooKeeper, but is broker and controller at once", node.title());
+        format!("{} is set to migrate from ZooKeeper, but is both a broker and a controller", node.title());
     Finding::at(Code::KL850, flag.place(), message)
-        .label("needs controllers of their own")
+        .label("a migration needs dedicated controllers")
         .help(
             "The brokers of the old cluster never register with such a node (BROKER_ID_NOT_REGISTERED). \
              Migrate with new nodes that have process.roles=controller, or remove this setting if the \

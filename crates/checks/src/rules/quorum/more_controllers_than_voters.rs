@@ -43,7 +43,7 @@ fn finding(cx: &Context<'_>, name: &str, controllers: u32, list: &Listed<'_>) ->
     .label(voters)
     .related_if(replicas, "each of these is a controller")
     .effect(Effect::CannotJoin, None)
-    .help("Each controller needs an entry of its own in the voter list, or it fails.")
+    .help("Each controller needs its own entry in the voter list, or it fails.")
     .advise("Run the nodes that are not voters with process.roles=broker and without a controller listener.")
     .node(list.node)
     .key(list.setting.key())

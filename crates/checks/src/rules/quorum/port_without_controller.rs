@@ -37,14 +37,14 @@ fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
     let key = asked.setting.key();
     let code = if key == "controller.quorum.voters" { Code::KL117 } else { Code::KL124 };
 
-    let onward = through.map(|(_, target)| format!(", which leads to port {target}")).unwrap_or_default();
+    let onward = through.map(|(_, target)| format!(", which maps to port {target}")).unwrap_or_default();
     let message =
-        format!("{key} has port {port}{onward}, but the controller listener of {first} is on {own}");
+        format!("{key} uses port {port}{onward}, but the controller listener of {first} is on port {own}");
     let finding = Finding::at(code, asked.address.port, message)
         .severity(Severity::Warning)
         .label("no controller listens here")
         .related_value(listener.entry, "the controller listener")
-        .help("Unless something forwards this port, the nodes do not find the controller.")
+        .help("Unless something forwards this port, the nodes cannot reach the controller.")
         .advise("Use the same port in both places.")
         .node(first)
         .node(from)

@@ -29,7 +29,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let finding = Finding::new(
             Code::KL137,
             start,
-            format!("nothing formats the storage of {node} before its first start"),
+            format!("nothing formats the storage of {node} before Kafka first starts"),
         )
         .label("starts Kafka")
         .related(install.span, "a new installation")
@@ -93,10 +93,10 @@ fn has_only_empty_volumes(cx: &WholeRun<'_>, node: &Node, process: &Process) -> 
 }
 
 fn in_container(cx: &WholeRun<'_>, node: &Node, start: &Text) -> Finding {
-    let message = format!("nothing formats the storage of {node} before its first start");
+    let message = format!("nothing formats the storage of {node} before Kafka first starts");
     let finding = Finding::at(Code::KL137, start.slice(), message).label("starts Kafka").help(format!(
-        "In KRaft mode, Kafka only starts with formatted log directories. Let the container run `{} \
-             format --ignore-formatted -t ID -c FILE` before it starts Kafka.",
+        "In KRaft mode, Kafka only starts with formatted log directories. Make the container run `{} \
+         format --ignore-formatted -t ID -c FILE` before it starts Kafka.",
         Tools::of(cx, node).program("storage")
     ));
     cx.about(node, finding.summary(format!("nothing formats the storage of {node}")))

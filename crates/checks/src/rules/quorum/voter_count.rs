@@ -49,7 +49,7 @@ fn even(list: &Listed<'_>, count: usize, matters: bool) -> Finding {
     } else {
         finding
             .label(format!("tolerates no more failures than {}", count - 1))
-            .help("The last voter adds work, but no safety. Use three or five controllers.")
+            .help("The extra voter adds load, but no fault tolerance. Use three or five controllers.")
     }
 }
 

@@ -73,10 +73,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     };
     let (why, advice) = match majority {
         true => (
-            "Without a majority of the voters no leader is elected, and no broker can register.",
+            "Without a majority of the voters, no leader is elected, and no broker can register.",
             "If these controllers are configured elsewhere, check their files too; if not, add them or \
-             remove their entries on every node. If the cluster has data, changing its voters can erase it: \
-             first read `kraftlint explain KL116`.",
+             remove their entries on every node. If this is already deployed, changing the voters can \
+             erase data: first read `kraftlint explain KL116`.",
         ),
         false => (
             "The quorum works without it, but tolerates fewer failures.",
@@ -99,7 +99,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             && gap.span.is_empty()
         {
             let message =
-                "looks like a node, but was not read; name this file on the command line to check it";
+                "looks like a node, but was not read; pass this file on the command line to check it";
             finding = finding.related(gap.span, message);
         }
     }

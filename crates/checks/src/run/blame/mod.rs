@@ -100,7 +100,7 @@ fn blame(finding: &mut Finding, repairs: &[&Repair<'_>]) {
     if repairs.len() > MOST_ADVISED {
         finding
             .advice
-            .push(format!("The same goes for {}.", count(repairs.len() - MOST_ADVISED, "more node")).into());
+            .push(format!("Do the same for {}.", count(repairs.len() - MOST_ADVISED, "more node")).into());
     }
 
     finding.fixes = Vec::from_iter(repair::fix(repairs));
@@ -141,7 +141,7 @@ fn summary(outlier: &Outlier<'_>) -> String {
         return format!("{node} has no {key}");
     };
     let part = match change.mistake {
-        Mistake::Id => return format!("{node} should have the id {}", change.meant),
+        Mistake::Id => return format!("{node} should have id {}", change.meant),
         Mistake::Voters | Mistake::BootstrapServers => "list",
         Mistake::ControllerName | Mistake::InterBrokerName | Mistake::ListenerName => "listener",
         Mistake::ListenerHost | Mistake::AdvertisedHost => "host",

@@ -46,7 +46,7 @@ impl<'m> Repair<'m> {
         let can_paste = is_missing || has_lines && whole_lines.is_some();
         let action = match assignments {
             Some(all) if !is_shared && !is_template && can_paste => Action::Paste(all),
-            _ if is_shared => Action::Say(format!("{} for {node} alone", set_all(outlier))),
+            _ if is_shared => Action::Say(format!("{} for {node} only", set_all(outlier))),
             _ => Action::Say(in_words(cx, outlier)),
         };
 
@@ -82,7 +82,7 @@ impl<'m> Repair<'m> {
         let reason = reasons.join(". ");
         let on_node = if names_node && !self.is_shared { format!(" on {node},") } else { String::new() };
         let lead = if *changes_voters && self.outlier.is(Mistake::Id) {
-            format!("{reason}. The voter list is made of the ids, and needs no edit:{on_node} just")
+            format!("{reason}. The voter list is built from the ids, so it needs no edit:{on_node} just")
         } else {
             format!("{reason}, so{on_node}")
         };
@@ -96,7 +96,8 @@ impl<'m> Repair<'m> {
             Action::Say(action) => format!("{lead} {action}.").into(),
         };
         if is_left_out_of_own_list(self.outlier) {
-            return advice.then("Its own voter list lacks that id, so correct that list too.");
+            return advice
+                .then("That id is also missing from the node's own voter list, so correct the list too.");
         }
         advice
     }
@@ -128,7 +129,7 @@ pub(super) fn fix(repairs: &[&Repair<'_>]) -> Option<Fix> {
 
     let message = match changes.as_slice() {
         [only] if only.key == "node.id" => format!("give {nodes} the id {}", only.meant),
-        [only] if is_short(only) => format!("write {} in {} of {nodes}", only.meant, only.key),
+        [only] if is_short(only) => format!("use {} in {} of {nodes}", only.meant, only.key),
         _ => format!("correct {} of {nodes}", join_names(&distinct(changes.iter().map(|change| change.key)))),
     };
     Fix::of(message, edits.into_iter().flatten())
@@ -180,8 +181,8 @@ fn label(node: &Node, change: &Change<'_>, is_shared: bool) -> Option<Label> {
 
     let meant = &change.meant;
     let message = match change.mistake {
-        _ if !is_short(change) => format!("{node} differs from its peers here"),
-        Mistake::Id => format!("{node} should have the id {meant}"),
+        _ if !is_short(change) => format!("{node} differs from the other nodes here"),
+        Mistake::Id => format!("{node} should have id {meant}"),
         Mistake::ListenerHost | Mistake::AdvertisedHost => format!("{node} should have the host {meant}"),
         Mistake::ListenerPort | Mistake::AdvertisedPort => format!("this port should be {meant} on {node}"),
         _ => format!("{node} should have {meant}"),
@@ -221,7 +222,7 @@ fn set_all(outlier: &Outlier<'_>) -> String {
         let name = spelled(outlier.node, change.key);
         settings.push(match new_value(outlier, change) {
             Some(value) => format!("{name} to {value}"),
-            None => format!("{name} to a value with {}", change.meant),
+            None => format!("{name} to a value that contains {}", change.meant),
         });
     }
     settings.dedup();

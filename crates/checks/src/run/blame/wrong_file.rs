@@ -91,7 +91,7 @@ impl<'c, 'm> Files<'c, 'm> {
         Some(WrongFile {
             label: Label { span: place, message: format!("gives {node} the file of {keeper}").into() },
             advice: format!(
-                "Make a copy of {} for {node}, and pick it here. In the copy,",
+                "Make a copy of {} for {node}, and use the copy here. In the copy,",
                 self.cx.sources.name(file)
             ),
             fix: None,

@@ -10,11 +10,14 @@ use model::quorum::has_static_voters;
 use reading::source::Sources;
 use reading::state::{Quorum, State};
 
+/// The name that [`MayFail`] was released with for topics that use `default.replication.factor`.
+const DEFAULT_TOPICS: &str = "topics with the default factor";
+
 /// What stops if too many brokers fail: the keys for its replicas, and for those that must be in sync.
 const USES: [(&str, &str, &str); 3] = [
     ("consumer groups", "offsets.topic.replication.factor", "min.insync.replicas"),
     ("transactions", "transaction.state.log.replication.factor", "transaction.state.log.min.isr"),
-    ("topics with the default factor", "default.replication.factor", "min.insync.replicas"),
+    (DEFAULT_TOPICS, "default.replication.factor", "min.insync.replicas"),
 ];
 
 const AUTO_JOIN: &str = "controller.quorum.auto.join.enable";
@@ -25,6 +28,12 @@ struct Use {
     what: String,
     is_plural: bool,
     number: usize,
+}
+
+impl Use {
+    fn subject(&self) -> &str {
+        if self.what == DEFAULT_TOPICS { "topics with the default replication factor" } else { &self.what }
+    }
 }
 
 /// `None` if the files do not show the whole cluster.
@@ -187,7 +196,7 @@ fn fewest_replicas(program: &Neighbour) -> Option<i64> {
 /// What still works if nodes fail, a line for each number of them.
 fn sentences(of: &Tolerance, observers: &[String], uses: &[Use]) -> Vec<String> {
     if of.nodes == 1 {
-        return vec!["It is a single node: if it fails, everything stops.".to_owned()];
+        return vec!["This is a single node: if it fails, the whole cluster is down.".to_owned()];
     }
     let down = |number: usize, all: usize, what: &str| match (number, all) {
         (_, 1) => format!("If the only {what} fails"),
@@ -211,8 +220,12 @@ fn sentences(of: &Tolerance, observers: &[String], uses: &[Use]) -> Vec<String> 
     for number in numbers.into_iter().rev() {
         let uses = Vec::from_iter(uses.iter().filter(|m| m.number == number));
         let s = if matches!(uses.as_slice(), [only] if !only.is_plural) { "s" } else { "" };
-        let result = if number == 0 { format!("stop{s}, all or in part") } else { format!("still work{s}") };
-        let uses = join_nodes(uses.iter().map(|m| &m.what));
+        let result = if number == 0 {
+            format!("become{s} partly or fully unavailable")
+        } else {
+            format!("still work{s}")
+        };
+        let uses = join_nodes(uses.iter().map(|m| m.subject()));
         lines.push(format!("{}, {uses} {result}.", down(number, of.brokers, "broker")));
     }
     lines

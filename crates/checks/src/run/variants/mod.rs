@@ -102,10 +102,11 @@ fn in_general(
     let how = match sharing.own.kind {
         VariantKind::Overlay => format!("Make the change with a patch in {files}."),
         VariantKind::Inventory | VariantKind::CpAnsible => format!(
-            "Make the change with a variable of the inventory {files}, and keep today's value as a default of the role."
+            "Make the change with a variable of the inventory {files}, and keep the current value as the \
+             role's default."
         ),
         _ if !sharing.built_on_own().is_empty() => {
-            "If the change does not suit all, let each values file choose.".to_owned()
+            "If the change does not suit every values file, make it a value that each file sets.".to_owned()
         }
         _ if is_in_template => format!("Make the change with a value that only {files} sets."),
         _ => format!("Copy the value to {files}, and change it there."),

@@ -218,7 +218,7 @@ impl Lines {
                 let inherited =
                     Vec::from_iter(self.old_values.iter().filter(|old| !file.has(&old.keys)).cloned());
                 if !inherited.is_empty() {
-                    say("to keep the others as they are, add", sources.name(other.file), nested(&inherited));
+                    say("to leave the others unchanged, add", sources.name(other.file), nested(&inherited));
                     edits.push(None);
                 }
             }

@@ -23,7 +23,8 @@ use model::{Clusters, Loaded};
 use reading::source::Sources;
 use transfer::Transfer;
 
-const AS_SAVED: &str = "The node had this fault when it was saved, but your other files have other values. Once it runs with those, save its files again.";
+const AS_SAVED: &str = "The node had this problem when its files were saved, but your configuration now has different values. \
+     Once the node runs with those values, save its files again.";
 
 /// Adds the faults of the other views to those that were `found`. Returns the answers that need no saved file.
 pub(super) fn judge(loaded: &mut Loaded, settings: &Settings, found: &mut Sink) -> ShownBySource {

@@ -21,9 +21,12 @@ pub(crate) fn weigh(cx: &OneChange<'_>, found: &mut Sink) {
         // The reason leads the help text, so it is added below.
         finding.lower(ceiling, "");
         finding.push_related(*place, "the cluster already runs with the new value");
-        finding
-            .advice
-            .insert(0, "If the state is current, the files only catch up, and you can accept this.".into());
+        finding.advice.insert(
+            0,
+            "If the saved state is up to date, this change only brings the files in line with the \
+                 cluster, and you can accept it."
+                .into(),
+        );
     }
 }
 

@@ -22,8 +22,9 @@ pub(crate) fn lower(found: &mut [Finding], cx: &Context<'_>) {
                 finding.is_founding() && finding.nodes.iter().any(|at| is_scaled_by_variable(cx, *at));
             let (severity, name) =
                 if is_serious { (Severity::Warning, "warning") } else { (Severity::Info, "hint") };
-            let why =
-                format!("This is only a {name} because it has 0 replicas; fix it before you scale it up.");
+            let why = format!(
+                "This is only a {name} because the workload is scaled to 0 replicas. Fix it before you scale up."
+            );
             finding.lower(severity, why);
         }
     }

@@ -5,7 +5,8 @@ use crate::run::variants::stages::stage_of;
 use model::stage::Stages;
 use reading::compose::Basis;
 
-const UNUSED_VALUE: &str = "This assumes that a cluster runs with this value, although each known command sets another. If none does, there is nothing to do.";
+const UNUSED_VALUE: &str = "Every start command that kraftlint found overrides this value. This assumes that you also run the \
+     cluster without an override; if not, there is nothing to do.";
 
 /// Makes warnings of the errors about a change that only such a start has.
 pub(crate) fn lower_changes_of_plain_starts(found: &mut Vec<Finding>, cx: &Context<'_>) {

@@ -6,7 +6,7 @@ use model::doubts::{About, Doubt};
 use model::stage::{Stage, Stages};
 use reading::compose::Basis;
 
-const SETTLE: &str = "Name the files with -f, or in a [[project]] in kraftlint.toml.";
+const SETTLE: &str = "To say which files you use together, pass them with -f, or list them in a [[project]] in kraftlint.toml.";
 
 /// The doubt beneath each finding that only some stages have, by its position.
 pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -> HashMap<usize, Doubt> {
@@ -54,13 +54,14 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
                     About::AsWritten
                 },
                 format!(
-                    "This assumes that {} is also started alone, which no command shows. {SETTLE}",
+                    "This assumes that {} is also started on its own, although kraftlint found no command \
+                     that does so. {SETTLE}",
                     stage.title
                 ),
             ),
             (Basis::Plain, _) if count == 1 => (
                 About::AsWritten,
-                "This assumes that the project is also started without the variables of its commands."
+                "This assumes that the project is also started without the variables that its start commands set."
                     .to_owned(),
             ),
             (_, Some(file)) => {
@@ -68,14 +69,14 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
                 (
                     About::Together,
                     format!(
-                        "This assumes that {file} is used with {}, and not only with another stage.",
+                        "This assumes that {file} is used with {}, and not only in another environment.",
                         stage.title
                     ),
                 )
             }
             (Basis::Rival, _) if siblings.get(&stages.first_cluster(at)) > Some(&count) => (
                 About::Placed,
-                format!("This assumes that Compose gets {} and no other overlay. {SETTLE}", stage.title),
+                format!("This assumes that Compose is run with {} and no other override file. {SETTLE}", stage.title),
             ),
             _ => continue,
         };

@@ -83,9 +83,13 @@ pub(crate) fn describe(node: &Node, differences: &[Difference<'_>], agreeing: &[
 
     if actual.is_empty() {
         let ids = join_nodes(expected.iter().map(|voter| voter.id_text));
-        format!("{node} does not list {noun} {ids}, unlike {}", join_nodes(agreeing))
+        format!("{node} is missing {noun} {ids} from its voter list, unlike {}", join_nodes(agreeing))
     } else if expected.is_empty() {
-        format!("{node} lists {noun} {}, unlike {}", entries(&actual), join_nodes(agreeing))
+        format!(
+            "{node} has the extra {noun} {} in its voter list, unlike {}",
+            entries(&actual),
+            join_nodes(agreeing)
+        )
     } else {
         format!(
             "{node} has {} in its voter list, but {}",

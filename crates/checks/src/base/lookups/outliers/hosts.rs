@@ -197,7 +197,7 @@ impl<'m> Column<'_, 'm> {
             Source::Counterpart | Source::Sibling => format!("{node} has {meant} in its other entries"),
             _ => have(
                 &habit.nodes,
-                if habit.has_several() { "their own names here" } else { "its own name here" },
+                if habit.has_several() { "their own host names here" } else { "its own host name here" },
             ),
         };
         Some((meant, reason))

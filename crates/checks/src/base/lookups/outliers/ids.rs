@@ -85,7 +85,7 @@ impl<'a, 'm> Ids<'a, 'm> {
 
         if let Some(id) = id_on_disk(node) {
             let fits = seat.map_or(is_listed == self.seats.list.has_id(id), |seat| seat.entry.id == Some(id));
-            return fits.then(|| (id, format!("The disk of {node} has the id {id}")));
+            return fits.then(|| (id, format!("The data directory of {node} was formatted with id {id}")));
         }
         if self.rivals(node).any(|one| self.has_run_with_id(one)) {
             if self.has_run_with_id(node) {
@@ -161,9 +161,9 @@ impl<'a, 'm> Ids<'a, 'm> {
         let reason = if seat.by_address() || seat.by_id {
             format!("The {name} expects {node} to have id {id}")
         } else if seat.by_number {
-            format!("Going by its name, {node} is probably node {id} in the {name}")
+            format!("Its name suggests that {node} is node {id} in the {name}")
         } else {
-            format!("In the {name}, only id {id} is left for {node}")
+            format!("The only id in the {name} that is left for {node} is {id}")
         };
         Some((id, reason))
     }

@@ -74,7 +74,7 @@ fn unite<'m>(peers: &Peers<'_, 'm>, all: Vec<Outlier<'m>>) -> Vec<Outlier<'m>> {
             && original.lookup(key).known() == node.lookup(key).known()
         {
             key = "node.id";
-            outlier.reasons = vec![format!("Its address is still that of {original}")];
+            outlier.reasons = vec![format!("It still has the address of {original}")];
         }
 
         let position = *positions.entry((node.at, key)).or_insert(united.len());

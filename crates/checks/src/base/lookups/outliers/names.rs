@@ -73,7 +73,10 @@ fn by_peers<'m>(own: &NameSets<'m>, key: &'static str, usual: &Usual<'m>) -> Opt
     }
 
     let (change, reason) = match key {
-        CONTROLLER | INTER_BROKER => (chosen(own, key, &usual.value)?, usual.value.join(",")),
+        CONTROLLER | INTER_BROKER => {
+            let kind = if key == CONTROLLER { "controller" } else { "inter-broker" };
+            (chosen(own, key, &usual.value)?, format!("{} as the {kind} listener", usual.value.join(",")))
+        }
         _ => {
             let mut missing = usual.value.iter().filter(|name| !own.has(key, name));
             let (Some(name), None) = (missing.next(), missing.next()) else { return None };
@@ -111,7 +114,7 @@ fn by_quorum_port<'m>(own: &NameSets<'m>, seats: &Seats<'_>) -> Option<Outlier<'
     if !is_refused || !own.with(CONTROLLER, &names).fit() {
         return None;
     }
-    let reason = format!("The {} has the port of the listener {name}", seats.list.name);
+    let reason = format!("The {} uses the port of the listener {name}", seats.list.name);
     Some(outlier(own, chosen(own, CONTROLLER, &names)?, reason))
 }
 

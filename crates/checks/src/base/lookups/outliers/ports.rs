@@ -127,7 +127,7 @@ fn swapped<'m>(seats: &Seats<'m>, way: &Way<'m>, witnesses: &Witnesses<'m>) -> O
         );
     }
     let reason = format!(
-        "Going by the {}, {} and {} have each other's ports",
+        "According to the {}, the ports of {} and {} are swapped",
         seats.list.name, way.listener.name, other.name
     );
     Some(Outlier::new(node, changes, reason))
@@ -151,7 +151,7 @@ fn wrong_listener<'m>(
     let reason = if witnesses.opened.is_always(meant) && meant == way.outer {
         format!("The {source} expects port {meant}, which {}", have(&witnesses.nodes, "too"))
     } else if witnesses.opened.goes_on_with(meant) || is_outvoted_by_list(peers, seats, way, witnesses) {
-        format!("The {source} leads to port {meant} of {node}")
+        format!("The {source} points to port {meant} of {node}")
     } else {
         return None;
     };
@@ -198,8 +198,8 @@ fn wrong_address<'m>(peers: &Peers<'_, 'm>, way: &Way<'m>, witnesses: &Witnesses
     }
 
     let reason = match witnesses.outer.is_always(meant) {
-        true => format!("{}, which also leads to the listener of {node}", have(&witnesses.nodes, meant)),
-        false => format!("{node} has the listener {} at port {meant}", advertised.name),
+        true => format!("{}, which also reaches the listener of {node}", have(&witnesses.nodes, meant)),
+        false => format!("{node} has the listener {} on port {meant}", advertised.name),
     };
     Some(Outlier::new(
         node,

@@ -176,7 +176,7 @@ impl<'m> Comparison<'_, 'm> {
         let reason = have(nodes, printable(expected));
         match self.witnesses.owner(expected) {
             Some(owner) if nodes == [owner] => format!("{owner} lists itself as {}", printable(expected)),
-            Some(owner) if nodes.len() < 2 => format!("{reason}, which leads to {owner}"),
+            Some(owner) if nodes.len() < 2 => format!("{reason}, which points to {owner}"),
             _ => reason,
         }
     }

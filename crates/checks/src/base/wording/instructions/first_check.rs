@@ -11,9 +11,9 @@ use crate::base::prelude::*;
 use crate::base::wording::form::Form;
 use crate::base::wording::kafka_steps::{KafkaSteps, lacks_quorum_tool, list_lags, tools_among};
 
-const WITH_CP_ANSIBLE: &str = "If some nodes are down, first update those together: run the playbook with `--limit HOSTS \
-    -e kafka_controller_deployment_strategy=parallel -e kafka_broker_deployment_strategy=parallel`, with their hosts as \
-    HOSTS. Go on when they are up.";
+const WITH_CP_ANSIBLE: &str = "If some nodes are down, first update those together: run the playbook with `--limit HOSTS -e \
+     kafka_controller_deployment_strategy=parallel -e kafka_broker_deployment_strategy=parallel`, with \
+     their hosts as HOSTS. Go on when they are up.";
 const UNLESS_REPAIRED: &str = "If some nodes are down, only go on if this change repairs them.";
 
 impl Instructions<'_> {
@@ -35,7 +35,7 @@ impl Instructions<'_> {
 
         let mut check = vec![self.see_who_is_up(cluster, first, special)];
         if cluster.nodes.iter().any(|node| node.after.is_none()) {
-            check.push("Leave out the nodes that this change removes.".to_owned());
+            check.push("Skip the nodes that this change removes.".to_owned());
         }
         check.push(self.if_some_are_down(first, steps));
         check.extend(kafka.format_before_start());
@@ -95,7 +95,7 @@ impl Instructions<'_> {
     /// See "Forced rollback" on kubernetes.io/docs/concepts/workloads/controllers/statefulset.
     fn if_pods_are_down(&self, restarts: &[&Node]) -> String {
         const DELETE: &str = "because a StatefulSet may not replace a pod that is not ready.";
-        const APPLY_FIRST: &str = "If some nodes are down, give this change to all of their workloads first, before you wait for any.";
+        const APPLY_FIRST: &str = "If some nodes are down, apply this change to all of their workloads first, before you wait for any.";
         let is_in_set = |new: &&Node| self.after.model.pod(new).is_some_and(|pod| pod.kind == "StatefulSet");
 
         match (self.is_one_command(restarts), restarts.iter().any(is_in_set)) {

@@ -89,7 +89,8 @@ impl Instructions<'_> {
             "Wherever the steps below deploy the stack, add your usual options and variables.".to_owned()
         } else {
             format!(
-                "{} also deploys these files to Swarm. To update that stack, in place of each Compose command below, {}.",
+                "{} also deploys these files to Swarm. To update that stack, instead of each Compose \
+                 command below, {}.",
                 place_of(sources, deploy_command(model, new.process?.deployment)?),
                 deploy_stack(model, sources, new)
             )
@@ -105,7 +106,8 @@ impl Instructions<'_> {
     pub(super) fn about_images(&self, steps: &[Step<'_>]) -> Option<String> {
         let mut nodes = steps.iter().flat_map(|step| &step.nodes).filter_map(|node| node.after);
         nodes.any(|node| self.is_built_elsewhere(node)).then(|| {
-            "If the image's tag, its build or a file in it has changed, first build it and bring it to each machine."
+            "If the image's tag, its build or a file in it has changed, first build the image and copy it \
+             to each machine."
                 .to_owned()
         })
     }
@@ -161,7 +163,8 @@ impl Instructions<'_> {
             Form::Ansible => with_ansible(action, &nodes, &self.formatting(first)),
             Form::Compose if is_in_swarm(model, new) => deploy_stack(model, &self.after.report.sources, new),
             Form::Compose if Stage::of(model, new).is_some_and(|stage| stage.basis == Basis::Plain) => {
-                "if it runs with the plain values, use the command that started it".to_owned()
+                "if it runs with the default values of its variables, use the command that started it"
+                    .to_owned()
             }
             Form::Compose => self.with_compose(group, &nodes)?,
             Form::Host => self.on_host(action, new, &self.formatting(first)),

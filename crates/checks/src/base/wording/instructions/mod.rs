@@ -90,13 +90,14 @@ impl Instructions<'_> {
         let how = match owner(model, old) {
             Some(owner) => return format!("Delete {owner}, unless Helm or your deployment tool prunes it."),
             None if old.process.is_none() => {
-                "Stop Kafka on the host that leaves, and disable its service.".to_owned()
+                "Stop Kafka on the host that is being removed, and disable its service.".to_owned()
             }
             None if is_in_swarm(model, old) => {
                 "Remove its service: run `docker service rm STACK_SERVICE`.".to_owned()
             }
             None if self.has_heir_of_container(old) => format!(
-                "Another start uses the same container, so only remove it on a machine that does not run that start: run {}.",
+                "Another `docker compose` command uses the same container, so only remove it on a machine \
+                 where that command is not used: run {}.",
                 self.remove_container(old)
             ),
             None => format!("Remove its container: run {}.", self.remove_container(old)),

@@ -49,8 +49,9 @@ impl<'i> Instructions<'i> {
         let (directories, each, one) =
             if moved.len() == 1 { ("directory", "it", "it") } else { ("directories", "each", "one") };
         Some(format!(
-            "Look into the new metadata {directories}. {how} Go on if {each} has the cluster's data: a \
-             meta.properties, and a .log file that is not empty. If {one} is empty or missing, stop nothing: {}",
+            "Inspect the new metadata {directories}. {how} Go on if {each} has the cluster's data: a \
+             meta.properties, and a .log file that is not empty. If {one} is empty or missing, do not stop \
+             anything: {}",
             self.if_empty(moved)
         ))
     }
@@ -74,8 +75,8 @@ impl<'i> Instructions<'i> {
             false => "first copy the data as `kraftlint explain KL952` shows",
         };
         format!(
-            "a quorum that starts empty has no topics. If you need them, {save}. Only if you need none, go on without \
-             the backups."
+            "a quorum that starts empty has no topics. If you need them, {save}. Go on without the backups \
+             only if you need none of the topics."
         )
     }
 
@@ -86,8 +87,8 @@ impl<'i> Instructions<'i> {
         let new = commands_for(moved, |log| copy_log(&self.way_to_new(log)?, &log.to, "new"));
         let Some((old, new)) = old.zip(new) else {
             return vec![format!(
-                "When all have stopped, back up the folder {LOG} in the old and in the new metadata directory of \
-                 {}, where it exists.{}",
+                "When all have stopped, back up the directory {LOG} in the old and in the new metadata \
+                 directory of {}, where it exists.{}",
                 join_nodes(moved.iter().map(|log| log.new)),
                 how_to_reach(moved)
             )];

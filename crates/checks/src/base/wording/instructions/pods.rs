@@ -95,8 +95,8 @@ impl Instructions<'_> {
             return None;
         }
         Some(format!(
-            "The rollout counts as done, but rollingUpdate.partition keeps this change from {}. To go on, lower \
-             the partition in another change.",
+            "Kubernetes reports the rollout as complete, but rollingUpdate.partition keeps this change \
+             from {}. To continue, lower the partition in another change.",
             join_names(&names)
         ))
     }

@@ -127,8 +127,8 @@ fn about_kept_directories(moved: &[MovedLog<'_>]) -> Option<String> {
     let nodes = Vec::from_iter(moved.iter().filter(|log| log.keeps_old_dir).map(|log| log.new));
     (!nodes.is_empty()).then(|| {
         format!(
-            "On {}, the old directory stays in use, and Kafka does not start if it finds a metadata log there. So copy \
-             nothing, and first read `kraftlint explain KL953`.",
+            "On {}, the old directory stays in use, and Kafka does not start if it finds a metadata log \
+             there. So do not copy anything, and first read `kraftlint explain KL953`.",
             join_nodes(nodes)
         )
     })

@@ -27,9 +27,12 @@ pub(super) fn in_container(data: &Data<'_>, process: &Process) -> Vec<Advice> {
         None => Some(format!("Mount a named volume{instead}: {}.", new_volume(data.form, process, home))),
     };
     let owner = match user {
-        None => Some("If the image lacks this folder, change the volume's owner to Kafka's user.".to_owned()),
+        None => Some(
+            "If this directory does not exist in the image, make Kafka's user the owner of the volume."
+                .to_owned(),
+        ),
         Some(user) if is_host_folder || needs_host_folder => {
-            Some(format!("On Linux, the host folder must belong to uid {user}."))
+            Some(format!("On Linux, the host folder must be owned by uid {user}."))
         }
         Some(_) => None,
     };

@@ -88,7 +88,7 @@ impl<'a> Data<'a> {
     fn point_to(&self, folder: &str) -> Advice {
         let is_set = ["log.dirs", "log.dir"].iter().any(|key| self.node.settings.get(key).is_some());
         if is_set || self.node.entry.as_ref().is_none_or(|entry| !entry.complete) {
-            return format!("Make sure that {} leads to {folder}.", log_dirs_setting(self.node)).into();
+            return format!("Make sure that {} points to {folder}.", log_dirs_setting(self.node)).into();
         }
         Assignments::one(self.node, "log.dirs", folder).advice()
     }

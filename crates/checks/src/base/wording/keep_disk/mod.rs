@@ -42,7 +42,7 @@ pub(crate) fn terms_in_revision(model: &Model, node: &Node) -> Terms {
     let container = Terms {
         loss: "replacing the container",
         volume: "a named volume",
-        unnamed: "in an unnamed volume",
+        unnamed: "in an anonymous volume",
         precaution: if is_removed || is_in_memory { COPY_TOPICS.into() } else { COPY_DATA },
     };
     match Form::in_revision(model, node) {
@@ -80,7 +80,7 @@ pub(crate) fn word(cx: &Context<'_>, disk: &KeepDisk) -> Advice {
         steps.insert(0, format!("Remove the mount at {path}.").into());
     }
     if needs_own_volume(cx, &data) {
-        steps.insert(0, "Give each node a volume of its own: two cannot share a data directory.".into());
+        steps.insert(0, "Give each node its own volume: two nodes cannot share a data directory.".into());
     }
     if steps.len() < 2 {
         return Advice::All(steps);
@@ -111,7 +111,9 @@ fn on_host(data: &Data<'_>) -> Advice {
     let lead = match data.form {
         // Its roles create the directories.
         Form::CpAnsible => String::new(),
-        Form::Ansible => format!("Let a task create {USUAL_FOLDER} with Kafka's user as its owner, and"),
+        Form::Ansible => {
+            format!("Add a task that creates {USUAL_FOLDER} with Kafka's user as its owner, and")
+        }
         _ => format!("Create {USUAL_FOLDER} for Kafka's user, and"),
     };
     data.move_below(USUAL_FOLDER, &lead)

@@ -98,7 +98,7 @@ fn mount_claim(data: &Data<'_>, name: &str, old: Option<&PodVolume>) -> Vec<Advi
         Some(old) => path::join(&old.folder, home.trim_start_matches(old.path()).trim_start_matches('/')),
         None => "data".to_owned(),
     };
-    let claim = if old.is_some() { "the same claim once more" } else { "the claim" };
+    let claim = if old.is_some() { "the same claim again" } else { "the claim" };
     std::iter::once(add_mount(claim, name, home, &folder)).chain(data.move_to(home)).collect()
 }
 
@@ -133,7 +133,7 @@ pub(super) fn in_bitnamis_values(cx: &Context<'_>, data: &Data<'_>, pod: &Pod) -
     if matches!(volume.backing, Backing::Pod) {
         let key = key_of_role(cx, data.node, "persistence.enabled");
         let enable = format!(
-            "In the values, set {key} to true. `helm upgrade` cannot add the claims to an existing \
+            "In the Helm values, set {key} to true. `helm upgrade` cannot add the claims to an existing \
              StatefulSet: `kraftlint changes` shows how to replace it."
         );
         steps.push(enable.into());

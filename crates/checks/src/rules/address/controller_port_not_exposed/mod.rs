@@ -117,7 +117,7 @@ fn has_open_port(cx: &Subject<'_>, link: &Link<'_>) -> Result<(), Missing> {
     let Link { from, asked, to, .. } = *link;
     let to = to.unwrap_or(from);
     let no_way =
-        || format!("the files do not show a way from port {} to a controller listener", asked.address.port);
+        || format!("the files do not show that port {} reaches a controller listener", asked.address.port);
 
     Err(match link.way {
         // The port is right. The check of the voters covers the host.
@@ -146,18 +146,18 @@ fn has_open_port(cx: &Subject<'_>, link: &Link<'_>) -> Result<(), Missing> {
         Way::Unknown(Gap::UnusedFile) => Missing::beyond_files(
             format!("the files do not show how {from} reaches the containers"),
             asked.entry.span(),
-            "If no node runs with this file, leave it out with --exclude.",
+            "If this file is unused, skip it with --exclude.",
         ),
         Way::Unknown(Gap::Interface(listener)) => {
             let what = format!(
                 "{to} listens on {}, but the nodes look for it at {}",
                 listener.host, asked.address.host
             );
-            let help = "Use the same address in both places, or leave the host out of the listener.";
+            let help = "Use the same address in both places, or omit the host from the listener.";
             Missing::to_supply(what, listener.entry.span(), help)
         }
         Way::Unknown(Gap::Firewall(wall)) => Missing::to_supply(
-            format!("a firewall may close the controller port of {to}"),
+            format!("a firewall may block the controller port of {to}"),
             wall.rule.place,
             OPEN_PORT,
         ),

@@ -7,19 +7,16 @@ use crate::rules::address::published_ports::is_open_without_login;
 use model::links::{Link, Way};
 
 pub(super) fn why_open(cx: &Subject<'_>) -> String {
-    let reason = by_way(cx);
-    if is_open_without_login(cx) {
-        return format!("{reason}; it is open to other hosts without a login (KL244)");
-    }
-    reason
-}
-
-fn by_way(cx: &Subject<'_>) -> String {
     let links = between_nodes(cx);
     let numbers = distinct(links.iter().filter_map(|link| link.asked.port()));
     let has_one_port = numbers.len() == 1;
     let ports = format!("{} {}", if has_one_port { "port" } else { "ports" }, join_nodes(numbers));
 
+    if is_open_without_login(cx) {
+        return format!(
+            "reachable on {ports}; also published without authentication, although it need not be (hint KL244)"
+        );
+    }
     if cx.is_single_node() {
         return format!("the node reaches its own controller listener on {ports}");
     }

@@ -63,13 +63,12 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
 
     let why = match is_beside_peers {
         true => {
-            "Only published ports are reachable at the machine's address, even from a container on that \
-             machine."
+            "Only published ports are reachable at the host's address, even from a container on the same host."
         }
         false => "Nodes on other hosts cannot reach this controller, so it cannot join the quorum.",
     };
     finding = finding
-        .related_if(voter_entry(link, node), "its peers connect here")
+        .related_if(voter_entry(link, node), "the other nodes connect here")
         .related_if(listener.map(|listener| listener.entry), "the controller listener")
         .help(why);
     if mapping.is_none()
@@ -147,12 +146,15 @@ impl Controller<'_> {
         }
 
         match entry.published.filter(|range| range.end != 0) {
-            Some(range) => {
-                published(format!("as {}, but its peers connect to port {host_port}", range.start))
-                    .label(format!("published as {}", range.start))
+            Some(range) => published(format!(
+                "as host port {}, but the other nodes connect to port {host_port}",
+                range.start
+            ))
+            .label(format!("published as {}", range.start)),
+            None => {
+                published(format!("on a random host port, but the other nodes connect to port {host_port}"))
+                    .label("Docker chooses the host port")
             }
-            None => published(format!("on a random host port, but its peers connect to port {host_port}"))
-                .label("Docker chooses the host port"),
         }
     }
 
@@ -161,14 +163,14 @@ impl Controller<'_> {
         let &Controller { node, container_port, host, host_port, .. } = self;
         let bound = entry.host_ip.as_ref()?;
         let message = format!(
-            "{} publishes its controller port {container_port} on {bound} only, but its peers connect to {host}",
+            "{} publishes its controller port {container_port} on {bound} only, but the other nodes connect to {host}",
             node.title()
         );
 
         let finding = Finding::at(Code::KL240, entry.text.slice(), message)
             .severity(Severity::Warning)
-            .label("only open at this address")
-            .related_if(voter_entry(link, node), "its peers connect here")
+            .label("only published on this address")
+            .related_if(voter_entry(link, node), "the other nodes connect here")
             .help("Unless something forwards the port, no node can reach this controller.")
             .advise(format!("If the machine has the address {host}, publish \"{host}:{host_port}:{container_port}\" instead."));
         Some(finding.node(node).keys(KEYS))
@@ -176,8 +178,8 @@ impl Controller<'_> {
 
     fn peers(&self) -> String {
         match self.is_beside_peers {
-            true => format!("the nodes look for it at the machine's address {}", self.host),
-            false => "its peers are on other hosts".to_owned(),
+            true => format!("the nodes connect to it at the host's address {}", self.host),
+            false => "the other nodes run on other hosts".to_owned(),
         }
     }
 }

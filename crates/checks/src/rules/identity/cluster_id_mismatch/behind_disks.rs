@@ -17,7 +17,8 @@ pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
     }
 
     let finding = values::check(cx, &given::all(cx, unless_on_disk))?;
-    let caveat = "The id in meta.properties hides this until a node starts with an empty disk.";
+    let caveat = "For now, the id in meta.properties takes precedence, so this only fails once a node starts with \
+         an empty data directory.";
     Some(finding.severity(Severity::Warning).advise(caveat))
 }
 

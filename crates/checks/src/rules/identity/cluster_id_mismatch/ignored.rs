@@ -12,9 +12,8 @@ use knowledge::kafka::cluster_id::{IdValue, OTHER_VARIABLES};
 use knowledge::kafka::placeholder;
 
 const WHY: &str =
-    "If each node is formatted with its own id, the nodes reject each other (INCONSISTENT_CLUSTER_ID).";
-const KEEP_DATA: &str =
-    "If the cluster has data, use the cluster.id in the meta.properties of its controllers.";
+    "If the nodes are formatted with these different ids, they reject each other (INCONSISTENT_CLUSTER_ID).";
+const KEEP_DATA: &str = "If the cluster has data, use the cluster.id from its controllers' meta.properties.";
 
 struct Written<'m> {
     node: &'m Node,
@@ -124,5 +123,8 @@ fn where_it_belongs(Written { node, name, .. }: &Written<'_>) -> String {
             variable(node)
         );
     }
-    format!("Kafka ignores {name}, so pass the same --cluster-id to `kafka-storage format` on every node.")
+    format!(
+        "Kafka itself ignores {name}: what matters is that you pass the same --cluster-id to \
+         `kafka-storage format` on every node."
+    )
 }

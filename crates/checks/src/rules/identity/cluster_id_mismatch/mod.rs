@@ -52,7 +52,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
 
     let shared = shared_id(cx, first, &ids)?;
     if shared.value().is_none() && supply::becomes_empty(cx, shared.node.unwrap_or(first), shared.id.span) {
-        let what = "the variable with the cluster id is set nowhere in these files".to_owned();
+        let what = "the variable with the cluster id is not set in these files".to_owned();
         return Err(Missing::beyond_files(what, shared.id.span, supply::VARIABLES));
     }
     cx.all_nodes()?;
@@ -83,7 +83,7 @@ fn second_spelling(ids: &[Given<'_>], shared: &str) -> Option<Span> {
 
 fn with_two_spellings(cx: &Subject<'_>, place: Span) -> Judgement {
     let what =
-        "the id has two spellings, which are one id up to Kafka 3.6, but two ids from 3.7 on".to_owned();
+        "the id is spelt in two ways, which Kafka treats as the same id up to 3.6, but as different ids from 3.7 on".to_owned();
     if cx.versions().without(checking_releases()).is_empty() {
         return Ok(Outcome::Holds(what));
     }
@@ -148,7 +148,7 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
         return in_unknown_image(cx, node);
     }
     if let Some(place) = format_for_windows(cx, node) {
-        let what = format!("{node} may be formatted by a script for Windows, which kraftlint does not read");
+        let what = format!("{node} may be formatted by a Windows script, which kraftlint does not read");
         return Missing::beyond_files(what, place, supply::META_FILE);
     }
     let is_plain_file = node.process.is_none() && node.host.is_none() && node.incomplete.is_none();

@@ -49,8 +49,8 @@ fn finding(cx: &Context<'_>, node: &Node, place: Span, id: &str, real: &str) -> 
         format!("the files have the cluster id {id}, but the running cluster has {real}"),
     )
     .severity(Severity::Warning)
-    .label("another id")
+    .label("a different id")
     .key("cluster.id")
-    .help("A node that is formatted with it cannot join (INCONSISTENT_CLUSTER_ID).")
+    .help("A node that is formatted with this id cannot join (INCONSISTENT_CLUSTER_ID).")
     .advise(format!("Make sure that the state was saved from this cluster. Then {correct}."))
 }

@@ -37,8 +37,8 @@ fn finding(cx: &Context<'_>, deviating: &Occurrence<'_>, expected: &Occurrence<'
     let other = mention(cx.model.workload_name(expected.node));
 
     Finding::new(Code::KL130, deviating.place, format!("{node} and {other} have different cluster ids"))
-        .label("gives a different id")
-        .related(expected.place, format!("gives the id of {other}"))
+        .label("provides a different id")
+        .related(expected.place, format!("provides the id of {other}"))
         .help("The other nodes reject a node with a different cluster id (INCONSISTENT_CLUSTER_ID).")
         .advise("Read the id from the same Secret on every node.")
         .precaution(OTHER_CLUSTER_ID)

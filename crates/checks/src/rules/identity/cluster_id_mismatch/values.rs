@@ -11,8 +11,8 @@ use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::source;
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 
-const TIE: &str =
-    "The files do not show whether the controller or its brokers are right, so choose one id for all.";
+const TIE: &str = "The files do not show whether the controller or the brokers have the right id, so choose one and use \
+     it on every node.";
 const OF_OTHER_CLUSTER: &str = "The other id belongs to another cluster in this project, so either the id or the list of controllers is wrong.";
 
 pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
@@ -212,11 +212,11 @@ fn advice_without_proof(expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>
     let is_majority = most.len() > deviating.len() && !deviating.iter().any(Occurrence::is_on_disk);
     match expected.first().filter(|_| is_majority) {
         Some(Occurrence { value, .. }) => format!(
-            "Give every node the same id: {} have {value}. There is no automatic fix, because the files do not prove that the \
-             cluster runs with that one.",
+            "Use the same cluster id on every node ({} have {value}). There is no automatic fix, because \
+             the files do not show which id the cluster is running with.",
             join_nodes(most)
         ),
-        None => "Give every node the same id.".to_owned(),
+        None => "Use the same cluster id on every node.".to_owned(),
     }
 }
 
@@ -225,15 +225,17 @@ fn advice(id: &str, expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>]) -
     let built_in = deviating.iter().find(|occurrence| occurrence.id.source == IdSource::Image);
     if let Some(node) = built_in.and_then(|occurrence| occurrence.node) {
         let variable = image_facts(node).cluster_id_variable(node.versions);
-        return format!("Give every node the id {id}; the image reads it from the variable {variable}.");
+        return format!(
+            "Use the cluster id {id} on every node; the image reads it from the variable {variable}."
+        );
     }
 
     let [right, wrong] =
         [expected, deviating].map(|all| Vec::from_iter(all.iter().filter_map(|one| one.node)));
     if right.is_empty() || wrong.len() < deviating.len() {
-        return format!("Give every node the id {id}.");
+        return format!("Use the cluster id {id} on every node.");
     }
-    format!("Give {} the id {id}.", join_nodes(wrong))
+    format!("Change the cluster id of {} to {id}.", join_nodes(wrong))
 }
 
 fn fix(id: &str, deviating: &[Occurrence<'_>]) -> Option<Fix> {

@@ -14,8 +14,7 @@ use model::links::{Barrier, Link};
 use model::quorum::has_static_voters;
 
 const KEY: &str = "controller.quorum.bootstrap.servers";
-const USE_CONTROLLER_LISTENERS: &str = "Use the host and port of the controller listeners: the ones in listeners \
-    whose names are in controller.listener.names.";
+const USE_CONTROLLER_LISTENERS: &str = "Use the host and port of each controller's controller listener (the one named in controller.listener.names).";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for node in cx.members().filter(|n| model::quorum::needs_controllers(n)) {
@@ -53,7 +52,8 @@ fn left_from_sample(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
         return None;
     }
 
-    let message = format!("{} looks for the controllers at {first} instead of at its voters", node.title());
+    let message =
+        format!("{} looks for the controllers at {first} instead of using its voter list", node.title());
     let help = format!(
         "Unless a controller listens there, the broker never finds the leader and shuts down. Remove {}.",
         setting.name
@@ -73,8 +73,8 @@ fn left_from_sample(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
 fn wrong_end(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<String> {
     link.asked.host()?;
     let what = match link.barrier()? {
-        Barrier::UnknownName => "a name that nothing in its project has",
-        Barrier::NoSharedNetwork => "on a network that it does not use",
+        Barrier::UnknownName => "not the name of any container in its project",
+        Barrier::NoSharedNetwork => "on a network that it is not attached to",
         Barrier::Localhost if link.from.stack == Stack::Container => "a port where no controller listens",
         _ if !link.is_identified => return None,
         Barrier::WrongPort { listener: Some(listener), .. } => {
@@ -112,12 +112,15 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
         format!("{} looks for the controllers at {}, which is {what}", node.title(), join_names(&entries));
     let finding = Finding::at(Code::KL124, first.asked.entry, message).label("not a controller listener");
     let finding = if founders::is_founder(cx.model, node) == Some(true) {
-        founders::outlived(finding)
-            .help("An initial voter finds the leader anyway, but a new node depends on this list.")
+        founders::outlived(finding).help(
+            "The initial voters find the leader without this list, but any node that joins later needs it.",
+        )
     } else if all {
-        finding.help("The node never finds the leader and shuts down.")
+        finding.help("The node cannot find the quorum leader, and shuts down.")
     } else {
-        finding.severity(Severity::Warning).help("The node finds the leader only through the other entries.")
+        finding
+            .severity(Severity::Warning)
+            .help("The node can only find the quorum leader through the other entries.")
     };
 
     let is_only_port = wrong.iter().all(|(link, _)| broker_port::right_port(cx, link).is_some());

@@ -54,14 +54,14 @@ fn finding(cx: &OneCluster<'_>, node: &Node, founder: &Node) -> Option<Finding> 
         advice.unwrap_or_else(|| (format!("Add the controller address of {founder}.").into(), None));
 
     let message =
-        format!("the bootstrap servers of {node} lead to no controller that was formatted as a voter");
+        format!("none of the bootstrap servers of {node} is a controller that was formatted as a voter");
     let finding = Finding::at(Code::KL124, setting.place(), message)
         .breaks(&[FoundingCheck::Voters])
         .harm(Harm::BlocksLink)
-        .summary(format!("{node} has no bootstrap server that leads to {founder}"))
+        .summary(format!("{node} has no bootstrap server that points to {founder}"))
         .label("none of these knows the leader")
         .related(format.standalone.unwrap_or(format.tool), format!("makes {founder} a voter"))
-        .help("A new node only learns of the quorum through its bootstrap servers, so this one never joins.")
+        .help("A new node can only discover the quorum through its bootstrap servers, so this node never joins.")
         .advise(advice)
         .fix_if(fix);
     Some(finding.node(node).key(SERVERS))

@@ -20,7 +20,7 @@ pub(super) fn only_stand_in(cx: &Context<'_>, id: i32, nodes: &[&Node]) -> Resul
         return Ok(());
     };
 
-    let what = format!("if {parked} is scaled up from 0 replicas, it has the id {id}, like {running}");
+    let what = format!("if {parked} is scaled up from 0 replicas, it will share id {id} with {running}");
     let place = parked.id_setting().map_or(parked.anchor, |setting| setting.value.span());
     Err(Missing::to_supply(what, place, "Give it its own id before you scale it up."))
 }
@@ -32,7 +32,7 @@ pub(super) fn describe(cx: &Context<'_>, id: i32, nodes: &[&Node]) -> String {
         None if nodes.iter().all(|node| !profiles(cx, node).is_empty()) => {
             "are in different profiles".to_owned()
         }
-        None => "are alternatives".to_owned(),
+        None => "never run together".to_owned(),
     };
     format!("{} share id {id}, but {why}", join_nodes(nodes))
 }

@@ -10,7 +10,7 @@ use model::inferred::Inferred;
 use model::quorum::{is_meant_as_controller, may_be_controller};
 use model::state::{address_in_files, address_of};
 
-pub(super) const WHY: &str = "Two nodes with the same id cannot both join.";
+pub(super) const WHY: &str = "Nodes that share an id cannot all join the cluster.";
 
 pub(super) fn report_duplicates(
     cx: &OneCluster<'_>,
@@ -102,7 +102,7 @@ fn mount_with_id(cx: &Context<'_>, node: &Node) -> Option<Span> {
 fn at_mount(id: i32, node: &Node, duplicates: &[&Node], mount: Span, meant: Option<&String>) -> Finding {
     let own = meant.map_or("its own id and".to_owned(), |id| format!("the id {id} and its own"));
     let mut finding = Finding::new(Code::KL101, mount, message(id, duplicates))
-        .label(format!("{node} mounts the file of another node"))
+        .label(format!("{node} mounts another node's file"))
         .key(node.id_setting().map_or("node.id", Setting::key))
         .help(WHY)
         .advise(format!("Mount a separate file for {node}, with {own} addresses."))
@@ -131,8 +131,8 @@ fn at_id(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> Fin
 
     if let Some((holder, place)) = holder(cx, id, duplicates) {
         finding = finding
-            .related(place, format!("has the listeners of {holder}"))
-            .help(format!("{WHY} In the running cluster, {holder} holds the id."));
+            .related(place, format!("these are the listeners of {holder}"))
+            .help(format!("{WHY} In the running cluster, {holder} is the node that uses this id."));
     }
 
     if duplicates.iter().any(|other| has_own_place(cx.model, other))
@@ -142,17 +142,16 @@ fn at_id(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> Fin
     }
     if is_meant_as_controller(node) && node.voters().is_some() && !lists_id_twice(node) {
         return finding.advise(if lacks_entry_for(cx, node) {
-            "There are more controllers than voters. Keep one controller for each entry of the voter list, and make the others \
-             plain brokers: give each a free id, its own address and process.roles=broker, and remove its controller listener."
+            "There are more controllers than voters. Keep one controller for each entry of the voter list, \
+             and make the others broker-only nodes: give each an unused id, its own address and \
+             process.roles=broker, and remove its controller listener."
         } else {
-            "Give each controller the id that the voter list has for its address."
+            "Give each controller the id that its address has in the voter list."
         });
     }
     // The lists of a dynamic quorum may expect a certain id.
     match free_id(cx.members(), id).filter(|_| !node.is_controller() || lists_id_twice(node)) {
-        Some(free) => {
-            finding.advise(format!("Give each node its own id; no node in these files has {free}."))
-        }
+        Some(free) => finding.advise(format!("Give each node its own id ({free} is unused in these files).")),
         None => finding.advise("Give each node its own id."),
     }
 }

@@ -39,7 +39,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     }
 
     if cx.operator_sets(KEYS) {
-        return does_not_apply("the operator chooses the ids");
+        return does_not_apply("the operator assigns the ids");
     }
     if cx.is_single_node() {
         return does_not_apply(SINGLE_NODE);
@@ -48,7 +48,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
         was_compared(cx, node, &by_id)?;
     }
     if by_id.is_empty() {
-        return does_not_apply("ZooKeeper chooses the ids");
+        return does_not_apply("ZooKeeper assigns the ids");
     }
     cx.all_nodes()?;
 
@@ -58,7 +58,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let Some((id, nodes)) = shared.next() else { return Ok(Outcome::Holds(compared(cx, &by_id))) };
     let more = match shared.count() {
         0 => String::new(),
-        more => format!("; likewise for {}", count(more, "more id")),
+        more => format!("; the same applies to {}", count(more, "more id")),
     };
     Ok(Outcome::Holds(alternatives::describe(cx, *id, nodes) + &more))
 }
@@ -124,7 +124,7 @@ fn was_compared(cx: &Subject<'_>, node: &Node, by_id: &BTreeMap<i32, Vec<&Node>>
         return Err(Missing::to_supply(
             what,
             node.anchor,
-            "Run only one copy, or give each copy its own id.",
+            "Run only one replica, or give each replica its own id.",
         ));
     }
     Ok(())

@@ -30,7 +30,7 @@ fn finding(variable: &str, users: &[(&Node, &Setting)]) -> Option<Finding> {
         .key(setting.key())
         .label(format!("the id of {last}"))
         .help(WHY)
-        .advise("Compose gives all services the same value, so write each node's own id here.")
+        .advise("Compose gives all services the same value, so set a different id for each node here.")
         .node(last);
     for (node, setting) in others {
         finding = finding.related(setting.value.span(), format!("the id of {node}")).node(node);

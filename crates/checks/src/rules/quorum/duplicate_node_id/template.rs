@@ -17,7 +17,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             .severity(Severity::Warning)
             .key(setting.key())
             .label("the same on each host")
-            .related(quorum, "made for a group of hosts")
+            .related(quorum, "generated for a group of hosts")
             .help(WHY)
             .advise(
                 "Take the id from a variable that differs for each host, and that matches the voter list.",

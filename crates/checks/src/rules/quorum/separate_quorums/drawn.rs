@@ -6,8 +6,8 @@ use super::spread;
 use crate::base::prelude::*;
 use model::scripted::Scripted;
 
-const DRAW_ONCE: &str = "Run `random-uuid` once for each controller, and write the same ids into the list of every node. \
-    Only an empty directory gets the new list.";
+const DRAW_ONCE: &str = "Run `random-uuid` once for each controller, and write the same ids into the list of every node. The \
+     new list only takes effect when an empty directory is formatted.";
 
 pub(super) fn directory_ids(cx: &Context<'_>, nodes: &[&Node]) -> Option<Finding> {
     let drawn = |node: &Node| Scripted::of(cx.model, node.at).drawn_directories.as_ref();
@@ -22,13 +22,17 @@ pub(super) fn directory_ids(cx: &Context<'_>, nodes: &[&Node]) -> Option<Finding
     }
 
     let names = join_nodes(all.iter().map(|(node, _)| *node));
-    let message =
-        format!("{names} each draw their own directory ids for --initial-controllers, so their lists differ");
+    let message = format!(
+        "{names} each generate their own directory ids for --initial-controllers, so their lists differ"
+    );
     let is_certain = has_own_scripts && all.len() == nodes.len();
     let finding = Finding::new(Code::KL128, first.place, message)
-        .label("another id on each node")
+        .label("a different id on each node")
         .severity(if is_certain { Severity::Error } else { Severity::Warning })
-        .help("A node gives no vote to one that expects another directory id, so no leader is elected.")
+        .help(
+            "A controller does not vote for a candidate that expects a different directory id, so no \
+             leader is elected.",
+        )
         .advise(DRAW_ONCE)
         .effect(Effect::CannotJoin, None)
         .harm(Harm::NoLeader)

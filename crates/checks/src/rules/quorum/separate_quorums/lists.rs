@@ -48,11 +48,17 @@ pub(super) fn differ(cx: &Context<'_>, formatted: &[(&Node, &Text)]) -> Option<F
             .harm(if is_certain { Harm::SplitsQuorum } else { Harm::Unclear })
     } else if lists.iter().any(|list| list.votes(&directories).len() >= list.majority()) {
         founders::outlived(finding)
-            .help("The list of the first leader replaces the others, so chance decides who votes.")
+            .help(
+                "The list of the first leader replaces the others, so which controllers become voters is a \
+                 matter of chance.",
+            )
             .precaution(KEEP_DIRECTORIES)
     } else {
         finding
-            .help("A node gives no vote to one that expects another directory id, so no leader is elected.")
+            .help(
+                "A controller does not vote for a candidate that expects a different directory id, so no \
+                 leader is elected.",
+            )
             .effect(Effect::CannotJoin, None)
             .harm(Harm::NoLeader)
             .precaution(KEEP_DIRECTORIES)

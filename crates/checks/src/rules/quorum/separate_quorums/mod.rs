@@ -54,8 +54,8 @@ fn by_debezium(controllers: &[&Node]) -> Option<Finding> {
     let mut finding = Finding::new(Code::KL128, first.anchor, message)
         .label("the image formats with --standalone")
         .help(
-            "From 3.2 on, debezium/kafka is meant for a single controller, and the nodes never find each other. Use apache/kafka for several, \
-             or run one controller.",
+            "From 3.2 on, debezium/kafka is meant for a single controller, and the nodes never find each \
+             other. Use apache/kafka for several controllers, or run only one.",
         )
         .severity(Severity::Warning)
         .key("controller.quorum.voters");
@@ -183,7 +183,7 @@ fn beside_standalone((node, span): (&Node, Span), (other, list): (&Node, &Text))
         format!("{node} is formatted as the only voter, but {other} with a list of initial controllers");
     let finding = Finding::new(Code::KL128, span, message)
         .label("--standalone makes a one-node quorum")
-        .help("The node leads a quorum of its own, whose topics and data diverge from those of the others.")
+        .help("The node forms its own quorum, whose topics and data diverge from those of the others.")
         .advise("Format each listed controller with the same --initial-controllers, in an empty directory.");
     spread(finding.node(node), [(other, list.place(), "the voters of the others")].into_iter())
 }
@@ -207,17 +207,20 @@ fn no_voter(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
         return None;
     }
     let span = formats::likely(cx.model, first).first()?.no_initial_controllers?;
-    let message =
-        format!("every controller of this quorum waits to be added to it: {}", join_nodes(nodes.iter()));
+    let message = format!(
+        "the quorum has no initial voter, because every controller waits to be added: {}",
+        join_nodes(nodes.iter())
+    );
     let finding = Finding::new(Code::KL126, span, message)
-    .label("formatted without a voter")
-    .help(
-        "Without a voter no controller can become leader, and the brokers shut down. Format the first controller with --standalone, \
-         or all of them with the same --initial-controllers list, each in an empty directory.",
-    )
-    .key("controller.quorum.bootstrap.servers")
-    .precaution(OLD_FIRST_VOTERS)
-    .harm(Harm::NoLeader)
-    .effect(Effect::CannotJoin, None);
+        .label("formatted without a voter")
+        .help(
+            "Without a voter, no controller can become leader, and the brokers shut down. Format the first \
+         controller with --standalone, or all of them with the same --initial-controllers list, each in an \
+         empty directory.",
+        )
+        .key("controller.quorum.bootstrap.servers")
+        .precaution(OLD_FIRST_VOTERS)
+        .harm(Harm::NoLeader)
+        .effect(Effect::CannotJoin, None);
     Some(nodes.iter().fold(finding, |f, n| f.node(n)))
 }

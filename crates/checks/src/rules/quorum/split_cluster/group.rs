@@ -40,11 +40,12 @@ fn finding(nodes: &[&Node]) -> Option<Finding> {
     let (voters, _) = nodes.first()?.voters()?;
     let names = join_nodes(nodes.iter());
 
-    let message =
-        format!("{names} are hosts of one group, but separate clusters, because each is its own only voter");
+    let message = format!(
+        "{names} are in one host group, but form separate clusters, because each lists only itself as a voter"
+    );
     let finding = Finding::at(Code::KL140, voters.place(), message)
         .label("one voter on each host")
-        .help("Each node looks healthy, but knows neither the topics nor the brokers of the others.")
+        .help("Each node looks healthy, but does not see the other nodes or their topics.")
         .advise(
             "If they should be one cluster, check the variables behind this value: each host needs its own \
              node id and the list of all voters.",

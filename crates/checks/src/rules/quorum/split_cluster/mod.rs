@@ -180,9 +180,9 @@ fn needs_peers(node: &Node) -> bool {
 fn meant_as_one(cx: &Context<'_>, nodes: &[&Node], has_one_id: bool) -> Option<Finding> {
     let (setting, _) = nodes.first()?.voters()?;
     let message = format!(
-        "{} {}, but are separate clusters, because each lists only itself in {}",
+        "{} {}, but form separate clusters, because each lists only itself in {}",
         join_nodes(nodes.iter()),
-        if has_one_id { "have one cluster id" } else { "look like nodes of one cluster" },
+        if has_one_id { "share a cluster id" } else { "look like nodes of one cluster" },
         setting.key()
     );
     Some(each_alone(cx, Finding::at(Code::KL140, setting.place(), message), nodes))
@@ -192,15 +192,18 @@ fn meant_as_one(cx: &Context<'_>, nodes: &[&Node], has_one_id: bool) -> Option<F
 fn each_alone(cx: &Context<'_>, mut finding: Finding, nodes: &[&Node]) -> Finding {
     for (i, node) in nodes.iter().enumerate() {
         finding = match node.voters() {
-            Some(_) if i == 0 => finding.label(format!("{node} is its own only voter")),
-            Some((setting, _)) => finding.related_value(setting.place(), format!("so is {node}")),
+            Some(_) if i == 0 => finding.label(format!("{node} lists only itself")),
+            Some((setting, _)) => {
+                finding.related_value(setting.place(), format!("{node} also lists only itself"))
+            }
             None => finding,
         }
         .node(node);
     }
     let finding = finding.key("controller.quorum.voters").help(
-        "Each node leads itself and looks healthy, but knows neither the topics nor the brokers of the others. To make them one \
-         cluster, format all nodes with the same cluster id, in empty directories.",
+        "Each node looks healthy, but is a one-node cluster that does not see the other nodes or their \
+         topics. To make them one cluster, format all nodes with the same cluster id, starting from empty \
+         data directories.",
     );
     let (ids, renumbering) = ids_in_one_cluster(nodes);
     let finding = renumbering.into_iter().fold(finding, Finding::advise);
@@ -211,7 +214,7 @@ fn each_alone(cx: &Context<'_>, mut finding: Finding, nodes: &[&Node]) -> Findin
     if have_own_ids(nodes) {
         return finding;
     }
-    finding.advise("If they are meant to be separate, give each a [[cluster]] in kraftlint.toml.")
+    finding.advise("If they are meant to be separate, declare each as its own [[cluster]] in kraftlint.toml.")
 }
 
 /// The id that each node would have in one cluster, and the advice to set it, if they do not have their own yet.
@@ -297,12 +300,12 @@ fn asked_as_one(cx: &WholeRun<'_>, client: &Client, key: &Text, servers: &Text) 
 
     let (setting, _) = first.voters()?;
     let message = format!(
-        "{} are separate clusters, because each lists only itself in {}, but {} takes them for one",
+        "{} form separate clusters, because each lists only itself in {}, but {} treats them as one cluster",
         join_nodes(nodes.iter()),
         setting.key(),
         mention(&client.name)
     );
-    let list = format!("{key} has one list for all of them");
+    let list = format!("{key} lists them together");
     Some(each_alone(
         cx,
         Finding::at(Code::KL140, setting.place(), message).related_value(servers.slice().trim(), list),
@@ -351,7 +354,8 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
             .collect();
 
         let message = format!(
-            "{} look like copies for several hosts, but each forms its own cluster: node id {}, voters {}, {}",
+            "{} look like one configuration copied to several hosts, but each forms its own cluster (node \
+             id {}; voters {}; {})",
             count(group.len(), "node"),
             same_or_all(&ids),
             setting.value,
@@ -364,9 +368,10 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
         let mut finding = Finding::at(Code::KL140, setting.value.slice().trim(), message)
             .label(format!("{first} lists only itself"))
             .help(
-                "Each node leads itself and looks healthy, and clients see whichever one they reach. If these nodes belong to one \
-                 cluster, give each its own node.id, list all of them in controller.quorum.voters on every host, and format all with \
-                 the same cluster id; add --one-cluster to check them together. If they are independent, ignore this finding.",
+                "Each node looks healthy, but clients only see the data of the node that they happen to \
+                 reach. If these nodes should be one cluster, give each its own node.id, list all of them \
+                 in controller.quorum.voters on every host, and format them all with the same cluster id. \
+                 Pass --one-cluster to check them together. If they are independent, ignore this finding.",
             )
             .needs(ProgramOption::OneCluster)
             .key("controller.quorum.voters");

@@ -1,6 +1,7 @@
 //! KL119: a voter host that no network of the project can resolve, although the voter is a node of the project.
 
 pub(crate) mod misspelt;
+mod other_uses;
 mod stray_suffix;
 
 use std::collections::BTreeMap;
@@ -66,14 +67,14 @@ fn by_luck(cx: &Context<'_>, list: &Listed<'_>, voter: &Voter<'_>, owners: &Owne
         Finding::at(
             Code::KL119,
             voter.address.host,
-            format!("{address} is only by chance the address of {owner}"),
+            format!("the voter list uses {address} for {owner}, but its container has no fixed IP address"),
         )
         .label("no network has fixed addresses")
         .help(
-            "Docker gives out addresses in the order in which containers start, so the voter is gone \
-             after a restart.",
+            "Docker assigns addresses in the order in which containers start, so the voter may be \
+             unreachable after a restart.",
         )
-        .advise(format!("Write {name} instead."))
+        .advise(format!("Use the name {name} instead."))
         .replacing(voter.address.host, name)
         .severity(Severity::Warning)
         .key("controller.quorum.voters")
@@ -126,14 +127,14 @@ fn finding(
     let process = cx.model.process(owner.process?)?;
     let is_apart = is_apart(cx, list, host);
     let message = format!(
-        "{} {} for voter {} at {host}, but {}: node {} is the service {process}",
+        "{} {} for voter {} at {host}, but {}; node {} is the service {process}",
         join_nodes(entries.iter().map(|(l, _)| l.node)),
         if entries.len() == 1 { "looks" } else { "look" },
         voter.id_text,
         if is_apart {
-            "that name is not on a network they share"
+            "that name is only defined on another network"
         } else {
-            "nothing in this project has that name"
+            "no container in this project has that name"
         },
         voter.id_text
     );
@@ -147,7 +148,7 @@ fn finding(
             "the quorum has no majority, or the brokers cannot reach their controller and shut down."
         }
         (false, true) => "whenever this voter is elected, a node with this list cannot reach the leader.",
-        (false, false) => "the quorum lacks this voter and tolerates fewer failures.",
+        (false, false) => "the quorum runs without this voter and tolerates fewer failures.",
     };
     let advice = if is_apart {
         "Put both services on a network where this name is defined.".to_owned()
@@ -163,8 +164,14 @@ fn finding(
         .advise(advice)
         .key("controller.quorum.voters");
     if !is_apart {
-        let hosts = entries.iter().map(|(_, voter)| (voter.address.host, process));
-        finding = finding.fix_if(Fix::replace_all(hosts));
+        // On the project's own network, KL227 and KL801 report the other uses of the name.
+        let is_one_voter = entries.iter().all(|(_, other)| other.id == voter.id);
+        let others = if is_one_voter && !is_certain { other_uses::find(cx, owner, host) } else { Vec::new() };
+        finding.advice.extend(other_uses::advice(&others, host).map(Advice::from));
+
+        let mut hosts = Vec::from_iter(entries.iter().map(|(_, voter)| voter.address.host));
+        hosts.extend(others.iter().map(|one| one.host).filter(|old| Fix::replace(*old, process).is_some()));
+        finding = finding.fix_if(Fix::replace_all(hosts.into_iter().map(|old| (old, process))));
     }
     for name in process.instance.container_name().into_iter().chain(process.instance.hostname()) {
         finding = finding.related_text(name, "another name of this service");
@@ -172,7 +179,7 @@ fn finding(
     for (l, v) in entries {
         finding = finding.node(l.node);
         if l.node != list.node {
-            finding = finding.related_value(v.address.host, format!("{} has it too", l.node));
+            finding = finding.related_value(v.address.host, format!("{} uses this name too", l.node));
         }
     }
     Some(finding)

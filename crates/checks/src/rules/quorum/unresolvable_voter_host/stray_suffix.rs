@@ -38,8 +38,8 @@ pub(super) fn finding(cx: &OneCluster<'_>) -> Option<Finding> {
     let finding = Finding::at(Code::KL119, voter.address.host, message)
         .severity(Severity::Warning)
         .label("no container has this name")
-        .related(node.anchor, "publishes no port for the quorum")
-        .help("Unless a name server knows this container, the quorum lacks this voter.")
-        .advise(format!("Write {service} in controller.quorum.voters on every node."));
+        .related(node.anchor, "does not publish its controller port")
+        .help("Unless DNS resolves this name to the container, the other nodes cannot reach this voter.")
+        .advise(format!("Use {service} in controller.quorum.voters on every node."));
     Some(finding.node(list.node).key("controller.quorum.voters"))
 }

@@ -7,7 +7,7 @@ use crate::base::lookups::{formats, founders};
 use crate::base::prelude::*;
 use model::links::{Barrier, Link, Way};
 
-const ONLY_AT_FIRST: &str = "The list only counts when an empty directory is formatted.";
+const ONLY_AT_FIRST: &str = "The list only takes effect when an empty directory is formatted.";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // The entry in a controller's own list is nearest to its settings.
@@ -67,34 +67,34 @@ fn wrong_address(cx: &OneCluster<'_>, link: &Link<'_>, node: &Node) -> Option<Fi
     let barrier = link.barrier()?;
     let (code, wrong) = match barrier {
         Barrier::WrongPort { through: None, .. } if port != right => {
-            (Code::KL117, format!("on port {port}, but its controller listener is on {right}"))
+            (Code::KL117, format!("on port {port}, but its controller listener is on port {right}"))
         }
         // If it cannot be reached at any port, another rule says so.
         Barrier::WrongPort { .. } | Barrier::Unpublished if is_reached(cx, node) => {
-            (Code::KL117, format!("on port {port}, which does not lead to its controller listener"))
+            (Code::KL117, format!("on port {port}, which does not reach its controller listener"))
         }
         // KL136 reports an address that is listed twice.
         Barrier::OtherNode(other) if !is_listed_twice(cx, link) => {
             (Code::KL117, at(format!("that is {}", other.title())))
         }
-        Barrier::UnknownName => (Code::KL119, at("nothing in this project has that name".to_owned())),
+        Barrier::UnknownName => (Code::KL119, at("no container in this project has that name".to_owned())),
         Barrier::NoSharedNetwork => {
-            (Code::KL119, at(format!("{} is on no network with that name", link.from)))
+            (Code::KL119, at(format!("that name is not defined on any network of {}", link.from)))
         }
-        Barrier::Localhost => (Code::KL120, at(format!("to {} that means itself", link.from))),
+        Barrier::Localhost => (Code::KL120, at(format!("on {}, that is the node itself", link.from))),
         _ => return None,
     };
     let change = match (barrier, cx.process_of(node)) {
         (Barrier::WrongPort { through: None, .. }, _) => format!("Change the port to {right}"),
         (Barrier::UnknownName, Some(process)) => format!("Change the host to {}", process.name),
-        _ => "Write an address at which the others reach it".to_owned(),
+        _ => "Use an address that the other controllers can reach".to_owned(),
     };
 
     let finding =
-        Finding::at(code, link.asked.entry, format!("the initial controllers have {} {wrong}", node.title()))
+        Finding::at(code, link.asked.entry, format!("--initial-controllers lists {} {wrong}", node.title()))
             .label("where the other controllers look for it")
             .related_value(listener.entry, "the controller listener")
-            .help("In the first election, the others cannot ask this controller for its vote.")
+            .help("In the first election, the other controllers cannot request this controller's vote.")
             .advise(format!("{change} in the list of every controller."));
     Some(if barrier.is_about_host() { finding.breaks(&[FoundingCheck::Voters]) } else { finding })
 }
@@ -136,11 +136,11 @@ fn wrong_id(link: &Link<'_>, node: &Node) -> Option<Finding> {
     let (id, listed) = node.id().zip(link.asked.id).filter(|(id, listed)| id != listed)?;
     let (host, port) = link.asked.host().zip(link.asked.port())?;
     let message =
-        format!("the initial controllers have node {listed} at {host}:{port}, but that is {}", node.title());
+        format!("--initial-controllers lists node {listed} at {host}:{port}, but that is {}", node.title());
     let finding = Finding::at(Code::KL117, link.asked.entry, message)
         .label(format!("where the other controllers look for node {listed}"))
         .related_value(node.id_setting()?.value.slice().trim(), format!("node {id} is at that address"))
-        .help("With a wrong id, the quorum lacks this voter or may not work at all.")
+        .help("With a wrong id, the quorum runs without this voter, or may not form at all.")
         .advise(format!("Change the id to {id} in the list of every controller."))
         .key("node.id");
     Some(finding)

@@ -101,13 +101,13 @@ fn of_template(list: &[Link<'_>]) -> Option<Finding> {
 
     let own = *node.controller_listeners()?.first()?;
     let message = format!(
-        "the voters of {node} have port {port}, which is that of the brokers' listener {}",
+        "the voter list of {node} uses port {port}, which belongs to the broker listener {}",
         other.name
     );
     let finding = Finding::at(Code::KL117, first.asked.entry, message)
-        .label("no controller answers there")
+        .label("no controller listens on this port")
         .related_value(own.entry, "the controller listener")
-        .help(format!("The controllers never elect a leader. Give each voter port {}.", own.port()?));
+        .help(format!("The controllers never elect a leader. Use port {} for every voter.", own.port()?));
     Some(finding.node(node).keys([VOTERS, "listeners"]))
 }
 
@@ -125,18 +125,18 @@ fn advertised(link: &Link<'_>) -> Option<Finding> {
     let (wrong, advice) = match barrier {
         Barrier::WrongPort { through: None, .. } => (
             format!("on port {port}, but listens on {}", own.port_text),
-            "Advertise the port that the listener opens.",
+            "Advertise the port that the controller listens on.",
         ),
         Barrier::WrongPort { through: Some((_, target)), .. } => (
-            format!("on port {port}, which leads to port {target} of the container"),
-            "Publish the port that the listener opens.",
+            format!("on port {port}, which maps to container port {target}"),
+            "Publish the port that the controller listens on.",
         ),
         Barrier::UnknownName => (
-            format!("at {host}, but nothing in its project has that name"),
+            format!("at {host}, but no container in its project has that name"),
             "Advertise the name of its service.",
         ),
         Barrier::OtherNode(other) => {
-            (format!("at {host}, but that is {}", other.title()), "Advertise its own name.")
+            (format!("at {host}, but that is {}", other.title()), "Advertise the node's own host name.")
         }
         _ => return None,
     };
@@ -146,8 +146,8 @@ fn advertised(link: &Link<'_>) -> Option<Finding> {
         .label("the brokers will use this address")
         .related_value(own.entry, "the controller listener")
         .help(
-            "In a dynamic quorum the other nodes reach a controller at the address that it \
-             advertises. At this one nothing answers, so no broker ever registers.",
+            "In a dynamic quorum, the other nodes connect to the address that a controller advertises. \
+             This address does not reach the controller, so no broker can register.",
         )
         .advise(advice);
     Some(finding.node(node).keys(["advertised.listeners", "listeners"]))

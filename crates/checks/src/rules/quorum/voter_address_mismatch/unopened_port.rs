@@ -28,9 +28,7 @@ pub(super) fn finding(link: &Link<'_>) -> Option<Finding> {
         .severity(Severity::Warning)
         .label(format!("where other nodes look for node {id}"))
         .related_value(setting.place(), "its listeners")
-        .help("The other nodes look for a controller only at its address in this list.")
-        .advise(format!(
-            "Give it a controller listener on port {port}, and name that in controller.listener.names."
-        ));
+        .help("The other nodes only contact a controller at its address in the voter list.")
+        .advise(format!("Add a listener on port {port}, and put its name in controller.listener.names."));
     Some(finding.node(node).keys(["controller.quorum.voters", "listeners"]))
 }

@@ -11,7 +11,7 @@ use model::quorum::is_meant_as_controller;
 pub(super) fn answer(cx: &Subject<'_>) -> Judgement {
     let Some(first) = cx.kraft_nodes().next() else { return does_not_apply(USES_ZOOKEEPER) };
     if cx.operator_sets(&[VOTERS, SERVERS]) {
-        return does_not_apply("the operator writes the voters");
+        return does_not_apply("the operator generates the voter list");
     }
 
     let is_static = cx.quorum(first)?.key() == VOTERS;
@@ -24,14 +24,14 @@ pub(super) fn answer(cx: &Subject<'_>) -> Judgement {
         if (!is_static || list.key() == SERVERS) && !cx.links.listed_on(node).iter().any(names_controller) {
             let what =
                 format!("the files do not show that {node} looks for the same controllers as the others");
-            let help = "Use the names that the controllers have in their listeners.";
+            let help = "Use the host names from the controllers' listeners.";
             return Err(Missing::beyond_files(what, list.value.span(), help));
         }
     }
 
     let compared = match is_static {
         true => listed_controllers(cx, first)?,
-        false => "every node's bootstrap servers lead to this cluster's controllers".to_owned(),
+        false => "every node's bootstrap servers point to this cluster's controllers".to_owned(),
     };
     cx.all_nodes()?;
     cx.links.listed.iter().try_for_each(has_right_host)?;
@@ -68,7 +68,7 @@ fn listed_controllers(cx: &Subject<'_>, first: &Node) -> Result<String, Missing>
 
     // A repeated id is for the check of the ids.
     if controllers.len() < voters.len() || controllers.iter().any(|id| voters.binary_search(id).is_err()) {
-        let what = "the controllers here do not have the ids of the voters".to_owned();
+        let what = "the ids of the controllers in these files do not match the voter list".to_owned();
         return Err(Missing::undecided(what, cx.quorum(first)?.value.span()));
     }
 
@@ -81,12 +81,13 @@ fn has_right_host(link: &Link<'_>) -> Result<(), Missing> {
     let (Some(to), listed) = (link.to, link.asked.address.host) else { return Ok(()) };
     match link.way {
         Way::Unknown(Gap::SecondAddress(own)) => {
-            let what = format!("the voters have {listed} for {to}, but its own address is {own}");
-            let help = "Write its address into the voter list. If it has both, put the voter's into its controller listener.";
+            let what = format!("the voter list has {listed} for {to}, but its own address is {own}");
+            let help = "Use the node's own address in the voter list. If it has both addresses, use the one from \
+                 the voter list in its controller listener.";
             Err(Missing::to_supply(what, link.asked.entry.span(), help))
         }
         Way::Blocked(barrier) if barrier.is_about_host() => {
-            Err(Missing::undecided(format!("{listed} does not lead to {to}"), link.asked.entry.span()))
+            Err(Missing::undecided(format!("{listed} does not resolve to {to}"), link.asked.entry.span()))
         }
         _ => Ok(()),
     }

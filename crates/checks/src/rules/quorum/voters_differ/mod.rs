@@ -10,7 +10,7 @@ pub(super) mod other_cluster;
 use crate::base::advice::existing_data::KEEP_VOTERS;
 use crate::base::lookups::outliers::difference::{Difference, agree, describe};
 use crate::base::lookups::outliers::reference;
-use crate::base::lookups::voter_lists::{Listed, agreed_voters};
+use crate::base::lookups::voter_lists::{Listed, agreed_voters, is_on_loopback};
 use crate::base::outcome::{
     self, Founding, FoundingCheck, Judgement, Members, ROLES, Reliance, SERVERS, Subject, VOTERS,
 };
@@ -107,13 +107,13 @@ fn with_evidence(mut finding: Finding, mismatch: &Mismatch<'_>, lists: &[&Listed
         for difference in &mismatch.differences {
             finding = match difference.expected().and_then(|voter| other.entry_for(&voter)) {
                 Some(voter) => finding.related_value(voter.entry, format!("on {title}")),
-                None => finding.related_value(other.setting.place(), format!("the list of {title}")),
+                None => finding.related_value(other.setting.place(), format!("the voter list of {title}")),
             };
         }
     }
 
     for voter in mismatch.differences.iter().skip(1).filter_map(Difference::actual) {
-        finding = finding.related_value(voter.entry, "differs too");
+        finding = finding.related_value(voter.entry, "this entry differs too");
     }
     finding
 }
@@ -127,20 +127,20 @@ fn with_help(
     match mismatch.outcome(cx) {
         Outcome::LeadsAlone => {
             let finding = finding.effect(Effect::DataAtRisk, None).help(
-                "This node lists only itself, so it can elect itself as a second leader, which silently \
-                 loses data.",
+                "This node lists only itself, so it can elect itself as a second leader, and data can be \
+                 lost without any error.",
             );
             advise_same_list(finding, mismatch, controllers_agree)
         }
         Outcome::MissesLeader => {
-            let finding = finding.help(
-                "A node that does not list the leader never joins.",
-            );
-            advise_same_list(finding, mismatch, controllers_agree)
+            advise_same_list(finding.help(why_it_fails(mismatch)), mismatch, controllers_agree)
         }
         Outcome::AsksOtherCluster(other) => finding
-            .help(format!("This list leads to {other}, a controller of another cluster, so the node never joins its own."))
-            .advise(format!("Give it the list of {}.", mismatch.reference.node)),
+            .help(format!(
+                "This list points to {other}, a controller of another cluster, so the node never joins its \
+                 own cluster."
+            ))
+            .advise(format!("Use the same voter list as {}.", mismatch.reference.node)),
         Outcome::AsksExtraVoters => finding
             .severity(Severity::Warning)
             .effect(Effect::Misbehaves, None)
@@ -151,9 +151,28 @@ fn with_help(
             .precaution(KEEP_VOTERS),
         Outcome::MayBeAlias => finding
             .severity(Severity::Warning)
-            .help("This only works if both names resolve to the same node.")
-            .advise("Write each voter the same way on every node."),
+            .help(why_hosts_matter(mismatch))
+            .advise("Use the same address for each voter on every node."),
     }
+}
+
+fn why_it_fails(mismatch: &Mismatch<'_>) -> &'static str {
+    if !mismatch.changes_voters() {
+        return "A node with the wrong host or port for a voter cannot join while that voter is the leader.";
+    }
+    if mismatch.differences.iter().any(|difference| matches!(difference, Difference::Missing(_))) {
+        return "A node cannot join the cluster while the leader is a voter that it does not list.";
+    }
+    "Each node counts votes and looks for the leader using its own list, so the lists must match."
+}
+
+fn why_hosts_matter(mismatch: &Mismatch<'_>) -> &'static str {
+    let is_ip = |voter: Voter<'_>| voter.host().is_some_and(address::is_ip) && !is_on_loopback(&voter);
+    let mut entries = mismatch.differences.iter().flat_map(|one| [one.actual(), one.expected()]).flatten();
+    if entries.all(is_ip) {
+        return "This is probably a typo: it only works if both IP addresses belong to the same node.";
+    }
+    "This only works if both hosts resolve to the same node."
 }
 
 fn advise_same_list(finding: Finding, mismatch: &Mismatch<'_>, controllers_agree: bool) -> Finding {

@@ -61,9 +61,10 @@ fn finding(node: &Node, joined: &Home<'_>, beside: &Home<'_>) -> Option<Finding>
         .severity(Severity::Warning)
         .label(format!("the controllers of {theirs}"))
         .related_value(quorum::list(beside.controller)?.slice().trim(), format!("the controllers of {ours}"))
-        .help(format!("A node only contacts the controllers in its own list, so this one never joins {ours}."))
+        .help(format!("A node only contacts the controllers in its own list, so this node never joins {ours}."))
         .advise(format!(
-            "Give it the list of {}. If it does belong to {theirs}, say so with a [[cluster]] in kraftlint.toml.",
+            "Use the same list as {}. If the node does belong to {theirs}, declare that in a [[cluster]] \
+             in kraftlint.toml.",
             beside.controller
         ))
         .precaution("If it has already joined the other cluster, first move its partitions to the other brokers there.");

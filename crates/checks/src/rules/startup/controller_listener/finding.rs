@@ -17,7 +17,7 @@ pub(super) fn on_broker(
     inter_broker: &InterBroker<'_>,
     name: Slice<'_>,
 ) -> Finding {
-    let message = format!("{node} uses {name} both as its controller listener and between brokers");
+    let message = format!("{node} uses {name} as both its controller listener and its inter-broker listener");
 
     let finding = match inter_broker {
         InterBroker::Named(setting, _) => {
@@ -31,7 +31,7 @@ pub(super) fn on_broker(
             .keys([CONTROLLER_NAMES, INTER_BROKER_NAME, ROLES]),
     };
 
-    let why = "Kafka refuses to start if brokers talk to each other on the controller listener.";
+    let why = "Kafka refuses to start unless these are two different listeners.";
     let fix = match (inter_broker, listeners_for_brokers(cx, node).as_slice()) {
         (InterBroker::ByProtocol(..), _) => None,
         (InterBroker::Named(setting, _), [only]) => {
@@ -47,11 +47,11 @@ pub(super) fn on_broker(
 /// For a node that is only a controller.
 pub(super) fn on_controller(cx: &Context<'_>, node: &Node, setting: &Setting, name: Slice<'_>) -> Finding {
     let message =
-        format!("{node} is only a controller, but sets {INTER_BROKER_NAME} to its controller listener");
+        format!("{node} is a controller-only node, but sets {INTER_BROKER_NAME} to its controller listener");
     let finding = at_setting(setting, name, message)
         .label("not allowed on a controller")
-        .help("From Kafka 4.0 on, a node that is only a controller refuses to start with this setting.")
-        .advise("Remove it. If a tool writes it for all nodes, rename the inter-broker listener there.");
+        .help("From Kafka 4.0 on, a controller-only node refuses to start with this setting.")
+        .advise("Remove the setting. If a tool generates it for all nodes, rename the inter-broker listener in that tool.");
 
     // If its listeners only suggest the role, the node may need the setting after all.
     let fix = if node.is_controller() { removal(cx, node, setting) } else { None };
@@ -70,15 +70,19 @@ fn advice(cx: &OneCluster<'_>, node: &Node, inter_broker: &InterBroker<'_>) -> A
     let is_opened = node.controller_listeners().is_some_and(|listeners| !listeners.is_empty());
     if is_opened && node.is_broker() && !node.is_controller() && node.advertised_listeners().is_empty() {
         let key = spelled(node, CONTROLLER_NAMES);
-        return format!("Set {key} to the listener of the controllers, which needs a name of its own.")
-            .into();
+        return format!(
+            "Set {key} to the name of the listener that the controllers use. It must differ from the \
+             inter-broker listener."
+        )
+        .into();
     }
 
     if node.broker_listeners().is_some_and(|listeners| listeners.is_empty()) {
         let listeners = spelled(node, "listeners");
         return format!(
-            "The node needs two entries in {listeners}: one at the port in the voter list, and one for \
-             brokers. Name only the first in {}, and make the second the inter-broker listener.",
+            "The node needs two entries in {listeners}: a controller listener on the port in the voter \
+             list, and a broker listener. List only the first in {}, and make the second the inter-broker \
+             listener.",
             spelled(node, CONTROLLER_NAMES)
         )
         .into();

@@ -58,13 +58,13 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
         return Ok(Outcome::Broken);
     }
     if cx.operator_sets(&[NAMES, BY_NAME, BY_PROTOCOL]) {
-        return does_not_apply("the operator chooses both listeners");
+        return does_not_apply("the operator configures both listeners");
     }
     if let Some(missing) = gap {
         return Err(missing);
     }
     if shown + assumed == 0 {
-        return does_not_apply("no broker is in these files");
+        return does_not_apply("these files define no broker");
     }
 
     let condition = if assumed > 0 { ", if the unknown image keeps the default, PLAINTEXT" } else { "" };
@@ -103,9 +103,10 @@ fn compare<'m>(cx: &Subject<'m>, node: &'m Node) -> Result<Compared, Missing> {
     if let Some(name) = names.iter().find(|name| name.as_str().eq_ignore_ascii_case(inter_broker.name())) {
         return match shared_listener(cx, node, &inter_broker, name) {
             Some(finding) => Ok(Compared::Refused(Box::new(finding))),
-            None => {
-                Err(Missing::undecided(format!("both listeners of {node} have the same name"), node.anchor))
-            }
+            None => Err(Missing::undecided(
+                format!("the controller listener and the inter-broker listener of {node} have the same name"),
+                node.anchor,
+            )),
         };
     }
     if setting.value.slice().has_hole() {

@@ -57,7 +57,9 @@ pub(super) fn complete(cx: &Context<'_>, fault: &mut Fault, is_same_for_all: boo
 
     if !is_same_for_all && let Some(node) = numbered_node(cx.model, finding) {
         let what = if node.host.is_some() { "values" } else { "name and id" };
-        finding.advice.push(format!("That is for {node}: each of the others needs its own {what}.").into());
+        finding.advice.push(
+            format!("This example is for {node}; each of the other nodes needs its own {what}.").into(),
+        );
     }
 }
 

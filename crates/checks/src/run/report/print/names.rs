@@ -49,7 +49,7 @@ pub(super) fn for_all_copies(model: &Model, fault: &mut Fault, node: &Node) -> S
     if unnamed.is_empty() || copies.iter().all(|(_, message)| unmarked(message) == unmarked(&own)) {
         return own;
     }
-    format!("{own}; the same goes for {}", join_nodes(unnamed))
+    format!("{own}; the same applies to {}", join_nodes(unnamed))
 }
 
 fn is_whole_workload(model: &Model, node: &Node, pods: usize) -> bool {

@@ -239,8 +239,8 @@ impl NewFile {
     fn described(&self) -> String {
         let name = &self.name;
         match self.is_found {
-            true => format!("a new file, {name} (if you start this cluster with `-f`, name it last)"),
-            false => format!("a new file, {name}, and name it last with `-f` when you start this cluster"),
+            true => format!("a new file, {name} (if you start this cluster with `-f`, pass this file last)"),
+            false => format!("a new file, {name}, and pass it last with `-f` when you start this cluster"),
         }
     }
 }

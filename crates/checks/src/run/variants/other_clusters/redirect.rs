@@ -86,7 +86,7 @@ struct Shared<'m> {
 impl Shared<'_> {
     /// The start of the sentence that follows the one about the other clusters.
     fn leave_it(&self) -> &'static str {
-        if is_only_suspected(&self.spared) { "If one does, leave it as it is" } else { "Leave it as it is" }
+        if is_only_suspected(&self.spared) { "If one does, leave it unchanged" } else { "Leave it unchanged" }
     }
 }
 

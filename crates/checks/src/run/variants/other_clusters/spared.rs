@@ -44,16 +44,14 @@ pub(crate) fn who_else_uses(
     own: Option<&Variant>,
 ) -> String {
     if is_only_suspected(spared) {
-        return format!(
-            "Other clusters may use {file}, but there are too many files around to search for them."
-        );
+        return format!("Other clusters may use {file}, but there are too many files to search for them.");
     }
     let why = match spared.iter().all(|other| matches!(other, Spared::Cluster(other) if other.needs_more)) {
         true => "where this change alone is not enough",
         false => "where this change is not needed",
     };
     match names_of_spared(spared, own).as_slice() {
-        [only] if only == file => format!("{file} also works alone, {why}."),
+        [only] if only == file => format!("{file} also works on its own, {why}."),
         names => format!("{part}{file} is also used for {}, {why}.", join_names(names)),
     }
 }
@@ -92,7 +90,7 @@ pub(crate) fn short_names(variants: &[&Variant]) -> Vec<String> {
             (VariantKind::Chart, "values") | (VariantKind::BitnamiValues, "" | ".") => {
                 "the default values".to_owned()
             }
-            (_, "" | ".") => "the top folder".to_owned(),
+            (_, "" | ".") => "the root folder".to_owned(),
             _ => name.to_owned(),
         });
     }
