@@ -57,7 +57,7 @@ pub(super) fn write(report: &Report, options: &Options, out: &mut dyn io::Write)
     left_out.order_by_key(|((code, file), _)| (*file, *code));
     for ((code, file), n) in left_out {
         let (more, name) = (count(n - MOST_FINDINGS, "more finding"), plain(report.sources.name(file)));
-        writeln!(out, "\n{name}: {more} of {} {}; `--format concise` lists all", code.id(), code.name())?;
+        writeln!(out, "\n{name}: {more} of {} {}; `--format concise` lists them all", code.id(), code.name())?;
     }
     Ok(())
 }
@@ -95,7 +95,7 @@ mod tests {
         let different =
             places.fold(finding, |finding, place| finding.related(place, format!("at {}", place.start)));
         report.diagnostics = vec![different];
-        assert!(render(&report, Format::Full).contains("588 more places; `--format concise` lists all"));
+        assert!(render(&report, Format::Full).contains("588 more places; `--format concise` lists them all"));
     }
 
     #[test]
@@ -122,8 +122,8 @@ error[KL130] cluster-id-mismatch: the ids differ
    :    - an id
    `----
   note: the same value is at a.properties:3:4, a.properties:5:4
-        see a.properties:1:4 (used here through ID)
-        see a.properties:4:4 (an id)
+        a.properties:1:4: used here through ID
+        a.properties:4:4: an id
 ";
         assert_eq!(render(&report, Format::Full), expected);
     }

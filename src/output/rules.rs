@@ -6,12 +6,19 @@ use std::io;
 
 use super::noun;
 use super::screen::{Screen, padded};
-use super::wrap::{fold_rows, wrap};
+use super::wrap::{width, wrap};
 use super::{BOLD, DIM, Options, RESET, page, paint};
 use crate::library::former::output::IntoOptions;
 use crate::pages;
 use engine::diagnostic::code::META;
+use engine::diagnostic::themes::{FOUNDING_RULES, theme};
 use engine::diagnostic::{Code, Meta, Safety};
+
+/// Columns that a summary needs to be readable next to its rule. With fewer, it goes below the rule.
+const NARROWEST_SUMMARY: usize = 30;
+
+const LEGEND: &str = "* marks the six founding checks, which every summary reports on. \
+    Run `kraftlint explain CODE` for a rule's examples and remedy.";
 
 /// Writes one line per rule.
 ///
@@ -21,19 +28,67 @@ pub fn table(color: bool, out: &mut dyn io::Write) -> io::Result<()> {
     META.iter().try_for_each(|meta| writeln!(out, "{}  {}", columns(meta, color), meta.summary))
 }
 
-/// The same for a terminal, with each summary below its rule.
+/// Writes the rules as a table for a terminal: grouped by theme, and fitted to the width of the screen.
 pub(crate) fn fitted_table(options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let mut screen = Screen::new(options);
-    for meta in META {
-        screen.verbatim(&fold_rows(columns(meta, options.color).trim_end(), screen.width));
-        screen.beside(&" ".repeat(meta.id.len() + 2), meta.summary);
+    let header = ["  CODE", "NAME", "SEVERITY", "FIX", "FINDS"].map(|title| screen.painted(DIM, title));
+    add_row(&mut screen, &header);
+
+    for rules in META.chunk_by(|one, next| theme(one.code) == theme(next.code)) {
+        let Some(first) = rules.first() else { continue };
+        screen.gap();
+        screen.paragraph(&screen.painted(BOLD, theme(first.code)));
+        for meta in rules {
+            let cells = cells(meta, &screen);
+            add_row(&mut screen, &cells);
+        }
     }
+
+    screen.gap();
+    screen.paragraph(LEGEND);
     writeln!(out, "{}", screen.finish())
+}
+
+/// The code, name, severity, fix and summary of a rule, for the terminal's table.
+fn cells(meta: &Meta, screen: &Screen) -> [String; 5] {
+    let is_founding = FOUNDING_RULES.iter().any(|(_, code)| *code == meta.code);
+    let mark = if is_founding { '*' } else { ' ' };
+    let emphasised = |text: &str| if is_founding { screen.painted(BOLD, text) } else { text.to_owned() };
+    [
+        emphasised(&format!("{mark} {}", meta.id)),
+        emphasised(meta.name),
+        screen.painted(paint(meta.severity), noun(meta.severity)),
+        screen.painted(DIM, meta.fix.map_or("", Safety::name)),
+        meta.summary.to_owned(),
+    ]
+}
+
+/// Adds a row to the terminal's table. On a narrow screen, the last cells go on lines of their own.
+fn add_row(screen: &mut Screen, [code, name, severity, fix, summary]: &[String; 5]) {
+    let code = padded(code, "* KL101  ".len());
+    let rule = format!("{code}{}", padded(name, longest_name() + 2));
+    let grades = format!("{}{}", padded(severity, "SEVERITY  ".len()), padded(fix, "unsafe  ".len()));
+    let (lead, margin) = (format!("{rule}{grades}"), " ".repeat(width(&code)));
+
+    if width(&lead) + NARROWEST_SUMMARY <= screen.width {
+        return screen.beside(&lead, summary);
+    }
+    if width(&lead) <= screen.width {
+        screen.verbatim(&lead);
+    } else {
+        screen.verbatim(&rule);
+        screen.verbatim(&format!("{margin}{grades}"));
+    }
+    screen.beside(&margin, summary);
+}
+
+fn longest_name() -> usize {
+    META.iter().map(|meta| meta.name.len()).max().unwrap_or(0)
 }
 
 /// The code, name, severity, effect and fix of a rule.
 fn columns(meta: &Meta, color: bool) -> String {
-    let width = META.iter().map(|other| other.name.len()).max().unwrap_or(0);
+    let width = longest_name();
     let (on, dim, off) = if color { (paint(meta.severity), DIM, RESET) } else { ("", "", "") };
     let cell = |style: &str, text: &str, width| match text {
         "" => padded("", width),
@@ -106,15 +161,30 @@ mod tests {
         }
     }
 
+    fn for_terminal(width: usize, color: bool) -> String {
+        let mut out = Vec::new();
+        fitted_table(&Options { width, color, ..Options::default() }, &mut out).unwrap();
+        String::from_utf8(out).unwrap()
+    }
+
     #[test]
     fn the_list_fits_a_terminal() {
-        for width in [60, 80] {
-            let mut out = Vec::new();
-            fitted_table(&Options { width, color: true, ..Options::default() }, &mut out).unwrap();
-            let text = String::from_utf8(out).unwrap();
-            assert_eq!(text.lines().filter(|line| line.starts_with("KL")).count(), META.len());
-            assert_eq!(text.lines().find(|line| crate::output::wrap::width(line) > width), None);
+        for columns in [50, 60, 80, 100, 200] {
+            let text = for_terminal(columns, true);
+            assert!(META.iter().all(|meta| text.contains(meta.name)));
+            assert_eq!(text.lines().find(|line| width(line) > columns), None);
         }
+    }
+
+    #[test]
+    fn the_list_has_a_header_themes_and_the_founding_checks() {
+        let text = for_terminal(100, false);
+        let header = text.lines().next().unwrap();
+        let row = text.lines().find(|line| line.starts_with("* KL101")).unwrap();
+        assert_eq!(header.find("SEVERITY"), row.find("error"));
+        assert_eq!(header.find("FINDS"), row.find("two nodes"));
+        assert!(text.contains("\n\nIdentity and quorum\n* KL101"));
+        assert_eq!(text.lines().filter(|line| line.starts_with("* KL")).count(), 6);
     }
 
     #[test]

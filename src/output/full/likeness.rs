@@ -2,11 +2,10 @@
 
 use crate::members::Members;
 use crate::names::own_name;
-use engine::diagnostic::{Diagnostic, HelpPart, layout};
+use engine::diagnostic::{Diagnostic, HelpPart, layout, party};
 use engine::mention::{Mention, renamed, unmarked};
 use engine::report::Report;
 use reading::sort::distinct;
-use reading::source::Sources;
 
 /// Bytes of a value that is compared with others.
 const LONGEST_VALUE: usize = 200;
@@ -50,7 +49,7 @@ pub(super) fn own_values(first: &Diagnostic, own: &[HelpPart]) -> Option<String>
     }
 }
 
-/// `9094 and b2 in place of 9093 and b1`, if replacing these everywhere in `model` gives `text`.
+/// `9094 and b2 instead of 9093 and b1`, if replacing these everywhere in `model` gives `text`.
 fn replacements(model: &str, text: &str) -> Option<String> {
     let is_in_value = |c: char| c.is_alphanumeric() || "._-".contains(c);
     if !model.matches(|c| !is_in_value(c)).eq(text.matches(|c| !is_in_value(c))) {
@@ -61,22 +60,20 @@ fn replacements(model: &str, text: &str) -> Option<String> {
     let is_ambiguous = distinct(pairs.iter().map(|(old, _)| old)).len() < pairs.len();
     let (old, new): (Vec<&str>, Vec<&str>) = pairs.iter().copied().filter(|(old, new)| old != new).unzip();
     (!is_ambiguous && (1..=MOST_VALUES).contains(&old.len()))
-        .then(|| format!("{} in place of {}", new.join(" and "), old.join(" and ")))
+        .then(|| format!("{} instead of {}", new.join(" and "), old.join(" and ")))
 }
 
 /// The words of `text` that `model` does not have in the same place. `None` unless they are few, and all have a number.
 fn differing_values(model: &str, text: &str) -> Option<String> {
-    let (words, models) = (words_of(text), words_of(model));
     // A command gets a line of its own, from which it is copied.
-    if words.len() != models.len() || text.contains("un `") {
+    if text.contains("un `") {
         return None;
     }
-    let differing = words.into_iter().zip(models).filter(|(own, models)| own != models);
-    let values = distinct(differing.map(|(own, _)| own.trim_matches([',', '.', ';', ':', '(', ')'])));
+    let values = differing_words(model, text)?;
     let is_value = |word: &&str| {
         word.contains(|c: char| c.is_ascii_digit()) && word.matches('`').count().is_multiple_of(2)
     };
-    ((1..=MOST_VALUES).contains(&values.len()) && values.iter().all(is_value)).then(|| values.join(", "))
+    (!values.is_empty() && values.iter().all(is_value)).then(|| values.join(", "))
 }
 
 /// The words of `text`. A value in double quotes is one word, so that it is only ever repeated whole.
@@ -89,10 +86,15 @@ fn words_of(text: &str) -> Vec<&str> {
     text.split(ends_word).collect()
 }
 
-/// The text that a finding marks. A long one is only known by its place.
-pub(super) fn marked_text(d: &Diagnostic, sources: &Sources) -> String {
-    let span = d.primary.span;
-    if span.range().len() > LONGEST_VALUE { format!("{span:?}") } else { sources.text(span).into_owned() }
+/// The words of `text` that differ from those of `model`. `None` unless both are one sentence with at most two other words.
+fn differing_words<'t>(model: &str, text: &'t str) -> Option<Vec<&'t str>> {
+    let (words, models) = (words_of(text), words_of(model));
+    if words.len() != models.len() {
+        return None;
+    }
+    let differing = words.into_iter().zip(models).filter(|(own, models)| own != models);
+    let words = distinct(differing.map(|(own, _)| own.trim_matches([',', '.', ';', ':', '(', ')'])));
+    (words.len() <= MOST_VALUES).then_some(words)
 }
 
 /// A part of the help of `d`, without the name of its node.
@@ -103,6 +105,29 @@ fn for_any_node(d: &Diagnostic, part: &HelpPart) -> String {
 }
 
 impl Members<'_> {
+    /// Does `other` have the message and the label of `first`, except for the name of a key, node or client?
+    pub(super) fn repeats(&self, first: &Diagnostic, other: &Diagnostic) -> bool {
+        let bare = |d: &Diagnostic, text: &str| self.without_names(layout::marked(d, text));
+        let messages = (bare(first, &first.message), bare(other, &other.message));
+        let labels = (bare(first, &first.primary.message), bare(other, &other.primary.message));
+        [messages, labels].iter().all(|(model, text)| differing_words(model, text).is_some())
+    }
+
+    /// The keys or clients that the message of `other` names in place of those in the message of `first`.
+    pub(super) fn own_subject(&self, first: &Diagnostic, other: &Diagnostic) -> Option<String> {
+        let [model, text] = [first, other].map(|d| self.without_names(layout::marked(d, &d.message)));
+        let without_digits = |text: &str| text.replace(|c: char| c.is_ascii_digit(), "");
+
+        let mut words = party::names(other);
+        words.retain(|name| !party::names(first).contains(name));
+        // Nodes differ in their ids and ports anyway, and the marked value shows those better.
+        if without_digits(&model) != without_digits(&text) {
+            words.extend(differing_words(&model, &text).unwrap_or_default());
+        }
+        let words = distinct(words.iter().map(|word| word.trim_matches('`')).filter(|word| !word.is_empty()));
+        (!words.is_empty()).then(|| words.join(", "))
+    }
+
     /// What two findings have in common that are one fault: all but nodes and places.
     pub(super) fn kind(&self, d: &Diagnostic, report: &Report) -> String {
         let labels = d.labels().map(|(label, _)| label.message.as_ref());
@@ -154,7 +179,7 @@ mod tests {
     #[test]
     fn only_a_plain_replacement_stands_for_lines() {
         let of_second = replacements("A://b1:9092,B://localhost:19092", "A://b2:9092,B://localhost:29092");
-        assert_eq!(of_second.as_deref(), Some("29092 and b2 in place of 19092 and b1"));
+        assert_eq!(of_second.as_deref(), Some("29092 and b2 instead of 19092 and b1"));
         assert_eq!(replacements("A://b1:9092,B://localhost:9092", "A://b2:9092,B://localhost:9094"), None);
         assert_eq!(replacements("A://b1:9092", "A://b2:9092,B://:9094"), None);
     }

@@ -76,7 +76,7 @@ impl<'v, 'r> Page<'v, 'r> {
             return help;
         }
         match self.helps.borrow_mut().entry((finding.code, place.file, help.join("\n"))) {
-            Entry::Occupied(line) => vec![format!("See the help for line {} above.", line.get())],
+            Entry::Occupied(line) => vec![format!("The advice for line {} above also applies here.", line.get())],
             Entry::Vacant(line) => {
                 line.insert(self.views.position(place).0);
                 help
@@ -128,16 +128,19 @@ impl<'v, 'r> Page<'v, 'r> {
         }
         for (label, same) in places.notes.iter().take(MOST_NOTES) {
             let (place, text) = (self.views.place(label.span), about(finding, &label.message, names));
-            let what = if text.is_empty() { text } else { format!(" ({text})") };
             let others =
-                if same.is_empty() { String::new() } else { format!(", and likewise {}", self.places(same)) };
-            notes.push(format!("see {place}{what}{others}"));
+                if same.is_empty() { String::new() } else { format!(" (also at {})", self.places(same)) };
+            notes.push(if text.is_empty() {
+                format!("see also {place}{others}")
+            } else {
+                format!("{place}: {text}{others}")
+            });
         }
         notes.dedup();
 
         let more: usize = places.notes.iter().skip(MOST_NOTES).map(|(_, same)| 1 + same.len()).sum();
         if more > 0 {
-            notes.push(format!("{}; `--format concise` lists all", count(more, "more place")));
+            notes.push(format!("{}; `--format concise` lists them all", count(more, "more place")));
         }
 
         let mut rules = HashSet::from_iter([finding.code]);
@@ -167,7 +170,7 @@ impl<'v, 'r> Page<'v, 'r> {
             .is_some_and(|((drawn, _), next)| text(drawn) == text(next));
         let are_all_wrong = finding.nodes.len() > 1 && finding.at_fault().count() == finding.nodes.len();
         if !is_same_text || are_all_wrong {
-            return format!("the same goes for {}", self.places(labels));
+            return format!("the same applies at {}", self.places(labels));
         }
 
         let model = places.drawn.last().and_then(|(label, _)| node_of(label));
@@ -192,7 +195,7 @@ impl<'v, 'r> Page<'v, 'r> {
         if text.is_empty() { place } else { format!("{place}: {text}") }
     }
 
-    /// The other nodes that have the same fault, each with its place, and the value there if it is another one.
+    /// The note on the other nodes or lines with the same fault: each place, with its key or value if that differs.
     fn others(&self, fault: &Fault<'_>, names: &Names<'_>) -> Option<String> {
         if fault.others.iter().all(|other| fault.is_on_same_client(other)) {
             return None;
@@ -202,11 +205,11 @@ impl<'v, 'r> Page<'v, 'r> {
         let first_value = self.pen.value(fault.first);
         let place = |other: &&Diagnostic| {
             let (place, node) = (self.views.place(other.primary.span), node_of(other).unwrap_or_default());
-            match self.pen.value(other) {
-                Some(value) if Some(&value) != first_value.as_ref() && !node.ends_with(&value) => {
-                    format!("{place} ({value})")
-                }
-                _ => place,
+            let is_new = |value: &String| Some(value) != first_value.as_ref() && !node.ends_with(value);
+            let subject = self.members.own_subject(fault.first, other).map(|name| plain(&name).into_owned());
+            match subject.or_else(|| self.pen.value(other).filter(is_new)) {
+                Some(own) => format!("{place} ({own})"),
+                None => place,
             }
         };
         // Nodes may share a line, as in an env file.
@@ -220,7 +223,7 @@ impl<'v, 'r> Page<'v, 'r> {
             Some(others_have) if places.is_empty() => format!("{others_have} the same problem"),
             None if places.is_empty() => return None,
             Some(others_have) => format!("{others_have} the same problem: {places}"),
-            None => format!("the same problem is at {places}"),
+            None => format!("the same problem occurs at {places}"),
         })
     }
 

@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::{all_of, plain};
-use super::likeness::{marked_text, own_help, own_values};
+use super::likeness::{own_help, own_values};
 use crate::members::Members;
 use crate::names::Names;
 use engine::cluster::ClusterRef;
@@ -15,10 +15,12 @@ use engine::report::Report;
 use engine::rules::join_names;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
-use reading::source::{FileId, Sources, Span, path};
+use reading::source::FileId;
 
 /// The other nodes of a fault whose advice is shown.
 const MOST_HELPS: usize = 50;
+/// How many different messages of a series are compared with a further finding. The limit keeps the cost linear.
+const MOST_MODELS: usize = 8;
 
 /// The findings of one cluster, or those that several share.
 pub(in crate::output) struct Section<'r> {
@@ -32,7 +34,7 @@ pub(in crate::output) struct Section<'r> {
 #[derive(Clone)]
 pub(in crate::output) struct Fault<'r> {
     pub(in crate::output) first: &'r Diagnostic,
-    /// Those of other nodes or files.
+    /// The findings of other nodes, files or lines.
     pub(in crate::output) others: Vec<&'r Diagnostic>,
     /// Those of further topics or clients.
     further: Vec<&'r Diagnostic>,
@@ -86,20 +88,22 @@ impl<'r> Fault<'r> {
     /// The help of the first node, then what differs for each of the others.
     pub(in crate::output) fn help(&self, names: &Names<'_>) -> Vec<HelpPart> {
         let mut parts = paragraphs(layout::advice(&self.shown()));
-        let mut differing = self.others.iter().filter(|other| other.help != self.first.help);
+        let mut seen = HashSet::default();
+        let others = self.others.iter().filter(|other| other.help != self.first.help);
+        let mut differing = others.filter(|other| seen.insert((other.nodes.first(), &other.help)));
         let mut likewise = Vec::new();
         for other in differing.by_ref().take(MOST_HELPS) {
             let Some(node) = other.nodes.first().map(|name| plain(names.get(name))) else { continue };
             let mut own = own_help(self.first, other);
             if let Some(values) = own_values(self.first, &own) {
-                likewise.push(format!("{node} ({values})"));
+                likewise.push(format!("{node} (with {values})"));
             } else if !own.is_empty() {
                 own.insert(0, HelpPart::Text(format!("For {node}:")));
                 parts.extend(paragraphs(own));
             }
         }
         if !likewise.is_empty() {
-            parts.push(HelpPart::Text(format!("The same goes for {}.", all_of(likewise))));
+            parts.push(HelpPart::Text(format!("Do the same for {}.", all_of(likewise))));
         }
         if differing.next().is_some() {
             parts.push(HelpPart::Text("`--format json` has the advice for the other nodes.".to_owned()));
@@ -125,8 +129,8 @@ struct Faults<'r> {
     known: HashMap<String, usize>,
     /// How often each node has each kind.
     times: HashMap<String, usize>,
-    /// Where in the list each finding is that its file may repeat.
-    repeats: HashMap<Repeat<'r>, usize>,
+    /// The findings that their file may repeat, each with the position of its fault in the list.
+    series: HashMap<Series<'r>, Vec<(&'r Diagnostic, usize)>>,
     /// Where in the list each cause is, and the topics or clients that it has so far.
     causes: HashMap<Cause<'r>, (usize, HashSet<Vec<&'r str>>)>,
 }
@@ -134,83 +138,76 @@ struct Faults<'r> {
 /// With the rule, the severity, the cluster and the node.
 type Cause<'r> = (party::Cause<'r>, &'r str, Severity, Option<ClusterRef>, Option<&'r String>);
 
-/// What the findings in one file have in common if one mistake causes them all.
+/// What the findings in one file have in common if one mistake is repeated on several lines.
 #[derive(PartialEq, Eq, Hash)]
-struct Repeat<'r> {
+struct Series<'r> {
     rule: &'r str,
     severity: Severity,
-    node: Option<&'r String>,
     file: FileId,
     help: &'r str,
-    /// The line that it conflicts with.
-    cause: Option<Span>,
-    /// Its message and the text that it marks. With a `cause`, that text may differ.
-    words: String,
+    /// The summary only offers a fix that covers all places of a fault.
+    has_fix: bool,
 }
 
-impl<'r> Repeat<'r> {
-    fn new(d: &'r Diagnostic, sources: &Sources) -> Repeat<'r> {
-        let (cause, marked) = (d.related.first().map(|label| label.span), marked_text(d, sources));
-        Repeat {
-            rule: d.rule(),
-            severity: d.severity,
-            node: d.nodes.first(),
-            file: d.primary.span.file,
-            help: &d.help,
-            cause,
-            words: if cause.is_some() {
-                d.message.replacen(path::file_name(&marked), "", 1)
-            } else {
-                marked + &d.message
-            },
-        }
+impl<'r> Series<'r> {
+    fn of(d: &'r Diagnostic) -> Series<'r> {
+        let (file, has_fix) = (d.primary.span.file, !d.fixes.is_empty());
+        Series { rule: d.rule(), severity: d.severity, file, help: &d.help, has_fix }
     }
 }
 
 impl<'r> Faults<'r> {
-    fn push(&mut self, d: &'r Diagnostic, kind: &str, sources: &Sources) {
-        let Some(cause) = party::cause(d) else {
-            self.push_alike(d, kind, sources);
-            return;
-        };
-
-        let (cause, (_, parties)) =
-            ((cause, d.rule(), d.severity, d.cluster, d.nodes.first()), party::identity(d));
-        if let Some((at, known)) = self.causes.get_mut(&cause)
+    fn push(&mut self, d: &'r Diagnostic, members: &Members<'_>, report: &Report) {
+        let cause = party::cause(d).map(|cause| (cause, d.rule(), d.severity, d.cluster, d.nodes.first()));
+        let (_, parties) = party::identity(d);
+        if let Some((at, known)) = cause.as_ref().and_then(|cause| self.causes.get_mut(cause))
             && known.insert(parties.clone())
             && let Some(fault) = self.list.get_mut(*at)
         {
             fault.further.push(d);
             return;
         }
-        let at = self.push_alike(d, kind, sources);
-        self.causes.entry(cause).or_insert_with(|| (at, HashSet::from_iter([parties])));
-    }
 
-    /// Returns the position of its fault.
-    fn push_alike(&mut self, d: &'r Diagnostic, kind: &str, sources: &Sources) -> usize {
-        let repeat = Repeat::new(d, sources);
-        if let Some(&at) = self.repeats.get(&repeat)
-            && let Some(fault) =
-                self.list.get_mut(at).filter(|fault| fault.first.primary.span != d.primary.span)
-        {
-            fault.others.push(d);
-            return at;
+        let kind = self.numbered_kind(d, members, report);
+        if let Some(at) = self.repeated_by(d, members) {
+            self.known.entry(kind).or_insert(at);
+            self.add_at(at, d);
+            return;
         }
 
-        // If one node has it twice for different reasons, these are two faults, and other nodes may share each. Without a node, the
-        // file counts as one.
-        let file = || format!("{:?}", d.primary.span.file);
-        let node = d.nodes.first().cloned().unwrap_or_else(file);
+        let at = *self.known.entry(kind).or_insert(self.list.len());
+        self.add_at(at, d);
+        self.series.entry(Series::of(d)).or_default().push((d, at));
+        if let Some(cause) = cause {
+            self.causes.entry(cause).or_insert_with(|| (at, HashSet::from_iter([parties])));
+        }
+    }
+
+    /// The position of the fault that `d` repeats at another place in the same file.
+    fn repeated_by(&self, d: &'r Diagnostic, members: &Members<'_>) -> Option<usize> {
+        let mut models = self.series.get(&Series::of(d))?.iter().take(MOST_MODELS);
+        let (_, at) =
+            models.find(|(model, _)| model.primary.span != d.primary.span && members.repeats(model, d))?;
+        Some(*at)
+    }
+
+    /// The kind of `d`, and how often its node has had that kind. Without a node, the file is treated as one.
+    ///
+    /// If one node has a kind twice for different reasons, these are two faults, and other nodes may share each.
+    fn numbered_kind(&mut self, d: &Diagnostic, members: &Members<'_>, report: &Report) -> String {
+        let kind = members.kind_in_cluster(d, report);
+        let node = d.nodes.first().cloned().unwrap_or_else(|| format!("{:?}", d.primary.span.file));
         let times = self.times.entry(format!("{node}\n{kind}")).or_insert(0);
         *times += 1;
-        let at = *self.known.entry(format!("{times}\n{kind}")).or_insert(self.list.len());
+        format!("{times}\n{kind}")
+    }
+
+    /// Adds `d` to the fault at this position, or starts a new fault at the end of the list.
+    fn add_at(&mut self, at: usize, d: &'r Diagnostic) {
         match self.list.get_mut(at) {
             Some(fault) => fault.others.push(d),
             None => self.list.push(Fault { first: d, others: Vec::new(), further: Vec::new() }),
         }
-        self.repeats.insert(repeat, at);
-        at
     }
 }
 
@@ -226,11 +223,7 @@ pub(in crate::output) fn sections(report: &Report, hints: bool) -> Vec<Section<'
     let mut clusters: BTreeMap<BTreeSet<ClusterRef>, Faults<'_>> = BTreeMap::new();
     findings.order_by_key(|d| Reverse(d.severity));
     for d in findings {
-        clusters.entry(members.clusters(d, report)).or_default().push(
-            d,
-            &members.kind_in_cluster(d, report),
-            &report.sources,
-        );
+        clusters.entry(members.clusters(d, report)).or_default().push(d, &members, report);
     }
     let mut sections: Vec<Section<'_>> =
         clusters.into_iter().map(|(clusters, faults)| Section { clusters, faults: faults.list }).collect();
@@ -271,7 +264,7 @@ pub(in crate::output) fn alike_among<'r>(
     findings: impl IntoIterator<Item = &'r Diagnostic>,
 ) -> Vec<Fault<'r>> {
     let mut faults = Faults::default();
-    findings.into_iter().for_each(|d| faults.push(d, &members.kind_in_cluster(d, report), &report.sources));
+    findings.into_iter().for_each(|d| faults.push(d, members, report));
     faults.list
 }
 

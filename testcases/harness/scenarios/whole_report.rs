@@ -130,7 +130,7 @@ fn one_cause(c: &mut Complaints) {
     });
     let files =
         [("compose.yml", &*with_settings(&single(), "JMX_PORT: 9999")), ("list.sh", &script.concat())];
-    c.has(&check(&files), &["Found 1 warning", "the same problem is at list.sh:2"]);
+    c.has(&check(&files), &["Found 1 warning", "the same problem occurs at list.sh:2"]);
     c.equal("for programs", &2, &run_in(&files, &["--format=github"]).matches("::warning ").count());
 }
 

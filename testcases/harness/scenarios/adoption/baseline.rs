@@ -201,7 +201,7 @@ fn many(c: &mut Complaints) {
     c.equal("all of them", &250, &count(&[]));
     let full = run::run(&folder, &args).out;
     c.equal("shown", &200, &full.lines().filter(|l| l.starts_with("warning[KL012]")).count());
-    c.check(full.ends_with("50 more findings of KL012 stray-line; `--format concise` lists all\n"), || {
+    c.check(full.ends_with("50 more findings of KL012 stray-line; `--format concise` lists them all\n"), || {
         full.lines().last().unwrap_or("").to_owned()
     });
     run::run(&folder, &[&["baseline", "create"], &args[..]].concat());

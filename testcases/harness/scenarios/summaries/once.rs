@@ -17,6 +17,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     trials.extend([
         trial("summaries::findings in a file keep their sentences", output_file),
         trial("summaries::the last resort is for who asks", last_resort),
+        trial("summaries::a problem on many lines is printed once", repeated_problem),
         trial("summaries::the preview has every fix", preview),
         trial("summaries::an ignored error shows no secret", ignored_secret),
         trial("summaries::show says what may fail beside a size error", tolerance),
@@ -58,6 +59,17 @@ fn output_file(c: &mut Complaints) {
     let folder = on_disk(scenes::fix_with_hint());
     c.lacks(&run::run(folder.path(), &["."]).err, &["KAFKA_NUM_PARTITONS"]);
     c.has(&run::run(folder.path(), &["--output-file", "found.txt"]).err, &["KAFKA_NUM_PARTITONS"]);
+}
+
+fn repeated_problem(c: &mut Complaints) {
+    let lines = "num.io.threads=8 # disks\nnum.partitions=3 # topics\nlog.retention.hours=1 # short\nlog.dirs";
+    let folder = on_disk(scenes::edited(scenes::servers(), &[(1, "log.dirs", lines)]));
+    let ran = run::run(folder.path(), &["."]);
+    c.equal("findings for people", &1, &ran.out.matches("[KL006]").count());
+    c.has(&ran.out, &["num.io.threads", "(num.partitions)", "(log.retention.hours)"]);
+
+    let ran = run::run(folder.path(), &["--format", "github"]);
+    c.equal("findings for programs", &3, &ran.out.lines().filter(|line| line.contains("KL006")).count());
 }
 
 fn last_resort(c: &mut Complaints) {

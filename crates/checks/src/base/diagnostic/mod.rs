@@ -15,6 +15,7 @@ pub mod own_commands;
 pub mod party;
 mod secrets;
 pub mod supply;
+pub mod themes;
 pub(crate) mod trace;
 pub(crate) mod traits;
 
