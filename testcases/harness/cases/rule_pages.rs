@@ -5,7 +5,7 @@ use std::fs;
 use std::sync::Arc;
 
 use engine::diagnostic::code::META;
-use engine::diagnostic::{Safety, Severity};
+use engine::diagnostic::{Safety, Severity, themes};
 use kraftlint::output::Format;
 use libtest_mimic::Trial;
 use serde_yaml::Value;
@@ -42,12 +42,13 @@ pub(super) fn trials(pages: &[Page], cases: &[Case]) -> Vec<Trial> {
 }
 
 /// The sections of a page in their order, and whether each page has them.
-const SECTIONS: [(&str, bool); 9] = [
+const SECTIONS: [(&str, bool); 10] = [
     ("What it finds", true),
     ("Wrong", true),
     ("Right", true),
-    ("Why it matters", true),
     ("What to do", true),
+    ("Why it matters", true),
+    ("Special cases", false),
     ("Fix safety", false),
     ("Severity", false),
     ("Sources", true),
@@ -57,13 +58,13 @@ const SECTIONS: [(&str, bool); 9] = [
 /// How many words a reader gets through before the first example.
 const MOST_WORDS: usize = 150;
 
-/// What the rule finds comes first and is short, then wrong, right and why. Limits come last.
+/// A page leads with the problem, an example and the remedy. Special cases and limits follow.
 fn outline(page: &Page, complaints: &mut Complaints) {
     let mut titles: Vec<&str> = page.headings.iter().filter_map(|h| h.strip_prefix("## ")).collect();
-    // More examples, such as `## Wrong: in a properties file`, follow the first two.
+    // More examples, such as `## Wrong: in a properties file`, follow the five main sections.
     let is_more = |title: &&str| title.starts_with("Wrong: ") || title.starts_with("Right: ");
-    let more = titles.iter().skip(3).take_while(|title| is_more(title)).count();
-    titles.drain(titles.len().min(3)..titles.len().min(3 + more));
+    let more = titles.iter().skip(5).take_while(|title| is_more(title)).count();
+    titles.drain(titles.len().min(5)..titles.len().min(5 + more));
     let wanted = SECTIONS.iter().filter(|(title, is_required)| *is_required || titles.contains(title));
     complaints.equal("sections", &wanted.map(|(title, _)| *title).collect::<Vec<_>>(), &titles);
     let words = page.finds.split_whitespace().count();
@@ -234,31 +235,12 @@ fn codes() {
     settings.bind(|| insta::assert_snapshot!("codes", list));
 }
 
-/// The sections of the rules' page, by the start of their codes.
-const THEMES: [(&str, &str); 12] = [
-    ("KL0", "Reading the files"),
-    ("KL1", "Identity and quorum"),
-    ("KL2", "Listeners and addresses"),
-    ("KL3", "Storage and replication"),
-    ("KL4", "Sizes and times"),
-    ("KL5", "Keys, values and versions"),
-    ("KL6", "Images and Compose"),
-    ("KL7", "Security"),
-    ("KL8", "Clients and migration"),
-    ("KL90", "kraftlint itself"),
-    ("KL94", "The cluster that runs"),
-    ("KL9", "Changes to a running cluster"),
-];
-
 fn tables(complaints: &mut Complaints) {
     let mut out = String::new();
     let mut last = "";
     for m in META {
-        let Some((_, theme)) = THEMES.iter().find(|(prefix, _)| m.id.starts_with(prefix)) else {
-            complaints.add(format!("{} has no theme", m.id));
-            continue;
-        };
-        if *theme != last {
+        let theme = themes::theme(m.code);
+        if theme != last {
             out.push_str(&format!(
                 "\n## {theme}\n\n| Code | Name | Severity | Effect | Fix | Finds |\n|---|---|---|---|---|---|\n"
             ));
