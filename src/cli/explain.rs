@@ -98,7 +98,9 @@ fn unknown(name: &str) -> Failure {
         return Failure(format!("there is no rule `{shown}`{}", super::nearest_rule(name)));
     }
     if variable::is_for_scripts(name) {
-        return Failure(format!("`{shown}` is not a Kafka key: the start scripts read it"));
+        return Failure(format!(
+            "`{shown}` is not a Kafka key: it is a variable that the start scripts read"
+        ));
     }
     let typed = one_variable(name).unwrap_or_else(|| name.to_owned());
     let near = catalog::similar(&typed, SUGGESTIONS);

@@ -7,16 +7,20 @@ use std::path::Path;
 use super::args::{Explain, Reading, RuleArgs};
 use super::check::options;
 use super::{Failure, Outcome, invocation, note, print, quick_check, read};
+use crate::input::Input;
 use crate::invocation::{Invocation, Purpose, typed_path};
 use crate::key_names::one_key;
+use crate::output::log::ReadLimits;
 use crate::output::text::{Audience, tame};
 use crate::output::{self, Options, count, plain};
 use crate::paths::{is_named_like_log, may_be_log};
 use engine::diagnostic::{Baseline, Code, Diagnostic, Severity};
 use engine::report::Report;
-use engine::rules::log::{KnownLine, faults_in};
+use engine::rules::log::{KnownLine, SizeLimits, faults_in};
+use engine::settings::Detail;
+use reading::hash::HashSet;
 use reading::sort::Order as _;
-use reading::source::path;
+use reading::source::{Filtered, path};
 
 /// The rest of a longer log is not read, in bytes.
 const LONGEST_LOG: u64 = 64 << 20;
@@ -57,7 +61,7 @@ fn read_log(source: impl Read, name: &str, args: &Explain) -> Result<String, Fai
     }
     if length as u64 == LONGEST_LOG {
         note(&plain(&format!(
-            "kraftlint: only the first {} MiB of {name} are read; `tail` gives the end",
+            "kraftlint: only the first {} MiB of {name} were read; use `tail` to pass the end of the log",
             LONGEST_LOG >> 20
         )));
     }
@@ -83,7 +87,9 @@ pub(super) fn explain(first: Log, args: &Explain) -> Result<Outcome, Failure> {
     let lacks_quotes = !first.text.trim().contains(char::is_whitespace) && !paths.is_empty();
     let reading = Reading { paths, ..args.reading.clone() };
     let mut input = match read::input(&reading, &RuleArgs::default()) {
-        Err(Failure(why)) if lacks_quotes => Err(Failure(format!("{why}; put a line of a log in quotes"))),
+        Err(Failure(why)) if lacks_quotes => {
+            Err(Failure(format!("{why}; to explain a log line, put it in quotes")))
+        }
         input => input,
     }?;
 
@@ -92,19 +98,34 @@ pub(super) fn explain(first: Log, args: &Explain) -> Result<Outcome, Failure> {
     read::earlier(&mut input, args.since.as_deref(), args.before.as_deref())?;
     // An old finding may be the cause as well as the change.
     input.known.old = Baseline::default();
+    // The cluster ids of the nodes rule out some causes.
+    input.settings.detail = input.settings.detail.max(Detail::Verdicts);
 
     let (report, model) = quick_check::run(&input, &reading.paths);
     input.remarks(&input.disk(), &model, &report.sources)?;
     let options = options(args.color.wanted(), false);
+    let limits = &|| size_limits(&input, &report);
     if others.is_empty() {
-        return explain_one(&first.text, &report, run, &options);
+        return explain_one(&first.text, &report, limits, run, &options);
     }
 
-    let mut sections = vec![Section::of(&first, &report, &options)];
+    let mut sections = vec![Section::of(&first, &report, limits, &options)];
     for name in others {
-        sections.push(Section::of(&Log::of_file(&name, args)?, &report, &options));
+        sections.push(Section::of(&Log::of_file(&name, args)?, &report, limits, &options));
     }
     explain_several(sections, &report, run)
+}
+
+/// Loads the model again, because a report does not keep its clusters. Skips the folders in which the check has read nothing.
+fn size_limits(input: &Input, report: &Report) -> SizeLimits {
+    fn top_folder(file: &str) -> Option<&str> {
+        file.split_once('/').map(|(folder, _)| folder)
+    }
+    let folders = HashSet::from_iter(report.sources.ids().map(|file| top_folder(report.sources.name(file))));
+    let disk = input.disk();
+    let files =
+        Filtered::new(&disk, |file| top_folder(file).is_none() || folders.contains(&top_folder(file)));
+    SizeLimits::of(engine::cluster::load(&files, &input.roots, &input.settings), &input.settings)
 }
 
 /// Is this path named like a log, as `server.log.1` is, or like the `first` one?
@@ -119,7 +140,13 @@ fn is_another_log(name: &str, first: &str) -> bool {
     is_like_first || is_named_like_log(name)
 }
 
-fn explain_one(log: &str, report: &Report, run: &Invocation, options: &Options) -> Result<Outcome, Failure> {
+fn explain_one(
+    log: &str,
+    report: &Report,
+    limits: ReadLimits<'_>,
+    run: &Invocation,
+    options: &Options,
+) -> Result<Outcome, Failure> {
     let is_one_line = log.trim().lines().nth(1).is_none();
     let Some(faults) = faults_in(log, report) else {
         return Err(unknown_log(log, is_one_line, report, run));
@@ -127,14 +154,14 @@ fn explain_one(log: &str, report: &Report, run: &Invocation, options: &Options) 
     if faults.is_empty() {
         let what =
             if is_one_line { "this line".to_owned() } else { format!("these {} lines", log.lines().count()) };
-        note(&format!("No errors and no known faults in {what}"));
+        note(&format!("No errors or known problems in {what}"));
         mention_errors(report, run);
         return Ok(Outcome::Clean);
     }
 
     let is_known = Cause::of(&faults) <= Cause::Known;
     if is_known || !is_one_line {
-        print(|out| output::log::write(log, &faults, report, options, out))?;
+        print(|out| output::log::write_with_limits(log, &faults, report, limits, options, out))?;
     }
     let first = faults.first().and_then(|fault| log.lines().nth(fault.number));
     if is_known {
@@ -164,17 +191,17 @@ impl Cause {
     }
 }
 
-/// The answer for one of several logs. Each is judged alone: that one node starts says nothing about another.
+/// The answer for one of several logs. Each is checked alone: that one node starts says nothing about another.
 struct Section {
     cause: Cause,
     text: Vec<u8>,
 }
 
 impl Section {
-    fn of(log: &Log, report: &Report, options: &Options) -> Section {
+    fn of(log: &Log, report: &Report, limits: ReadLimits<'_>, options: &Options) -> Section {
         let faults = faults_in(&log.text, report);
         let mut text = format!("=== {} ===\n\n", tame(&plain(&log.name), Audience::People)).into_bytes();
-        text.extend(output::log::text(&log.text, faults.as_deref(), report, options));
+        text.extend(output::log::text_with_limits(&log.text, faults.as_deref(), report, limits, options));
 
         let unknown = if log.text.trim().is_empty() { Cause::NoFault } else { Cause::Unknown };
         Section { cause: faults.as_deref().map_or(unknown, Cause::of), text }
@@ -211,7 +238,10 @@ fn mention_errors(report: &Report, run: &Invocation) {
         return;
     }
 
-    note(&format!("But your files have {} that a log may not show:", count(faults.len(), "problem")));
+    note(&format!(
+        "However, your files have {} that may not show up in a log:",
+        count(faults.len(), "problem")
+    ));
     for fault in faults.iter().take(MOST_ERRORS) {
         note(&plain(&format!("  {} {}", fault.severity.name(), output::in_one_line(fault, &report.sources))));
     }
@@ -224,15 +254,17 @@ fn unknown_log(log: &str, is_one_line: bool, report: &Report, run: &Invocation) 
     let mut words = log.split(|c| !is_part(c)).map(|word| word.trim_end_matches('.'));
     let key = words.find(|word| word.contains(['.', '_']) && one_key(word).is_some());
     let next = match (key, report.count(Severity::Error)) {
-        (Some(key), _) => format!("it names a setting: {}", run.command(&["explain", key])),
-        (None, 0) if !is_one_line => "no rule is about this log".to_owned(),
+        (Some(key), _) => {
+            format!("for the setting that the log names, run {}", run.command(&["explain", key]))
+        }
+        (None, 0) if !is_one_line => "no rule matches this log".to_owned(),
         (None, 0) => format!(
-            "an earlier error in the log may be the cause: {} reads all of it",
+            "an earlier error in the log may explain it, so pass the whole log with {}",
             run.command(&["explain", "FILE"])
         ),
-        (None, 1) => format!("but there is an error in your files: {} shows it", run.command(&[])),
+        (None, 1) => format!("to see the error in your files, run {}", run.command(&[])),
         (None, errors) => {
-            format!("but there are {errors} errors in your files: {} shows them", run.command(&[]))
+            format!("to see the {errors} errors in your files, run {}", run.command(&[]))
         }
     };
     Failure(format!("the cause is not known; {next}"))

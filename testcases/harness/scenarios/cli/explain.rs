@@ -24,6 +24,9 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("explain an error code alone", error_code),
     ("explain the errors of other clients and of Docker", other_clients),
     ("explain a size that is another protocol", other_protocol),
+    ("explain which side rejected a large message", large_message),
+    ("explain leaves out the causes that the files rule out", ruled_out),
+    ("KL401 says to rename the key of a topic on a broker", renamed_limit),
 ];
 
 fn rules(c: &mut Complaints) {
@@ -50,20 +53,20 @@ fn large_folder(c: &mut Complaints) {
         "archive/server.properties",
         "process.roles=broker\nnode.id=8\nlog.retention.ms=70000\n",
     );
-    c.lacks(&run::run(&folder, &["explain", "log.retention.ms"]).err, &["left out"]);
+    c.lacks(&run::run(&folder, &["explain", "log.retention.ms"]).err, &["were skipped"]);
 
     for number in 0..1_000 {
         run::write(&folder, format!("archive/{number}.yml"), "a: b\n");
     }
     let bounded = run::run(&folder, &["explain", "log.retention.ms"]);
-    c.has(&bounded.err, &["these were left out: archive."]);
+    c.has(&bounded.err, &["these were skipped: archive."]);
     c.has(&bounded.out, &["60000"]);
     c.lacks(&bounded.out, &["70000"]);
-    c.has(&run::run(&folder, &["explain", "INCONSISTENT_CLUSTER_ID"]).err, &["left out: archive."]);
+    c.has(&run::run(&folder, &["explain", "INCONSISTENT_CLUSTER_ID"]).err, &["skipped: archive."]);
 
     let named = run::run(&folder, &["explain", "log.retention.ms", "."]);
     c.has(&named.out, &["60000", "70000"]);
-    c.lacks(&named.err, &["left out"]);
+    c.lacks(&named.err, &["were skipped"]);
 }
 
 fn explain_key(c: &mut Complaints) {
@@ -127,7 +130,7 @@ fn explain_log(c: &mut Complaints) {
     c.equal("exit code", &0, &ran.code);
     c.has(
         &ran.out,
-        &["error[KL101] host1/brokerbox and host2/brokerbox", "\n  KL608  ", "kraftlint explain KL101\n"],
+        &["error[KL101] host1/brokerbox and host2/brokerbox", "\n  KL608  ", "`kraftlint explain KL101`.\n"],
     );
     let log = format!(
         "kafka-1  | all is well\nkafka-2  | {line}\nkafka-1  | password=geheim UnknownHostException: x\n"
@@ -144,7 +147,7 @@ fn explain_log(c: &mut Complaints) {
     refused(&run::run(&bare, &["explain", "nothing is known about this"]), "an earlier error in the log", c);
     refused(&run::run(&bare, &["explain", "bad value of log.dirs found"]), "`kraftlint explain log.dirs`", c);
     refused(&run::run(&folder, &["explain", "nothing is known about this"]), "error in your files", c);
-    refused(&run::run(&folder, &["explain", "Unable", "to", "register"]), "put a line of a log in quotes", c);
+    refused(&run::run(&folder, &["explain", "Unable", "to", "register"]), "put it in quotes", c);
 }
 
 fn explain_file(c: &mut Complaints) {
@@ -159,8 +162,8 @@ fn explain_file(c: &mut Complaints) {
     c.has(
         &healthy.err,
         &[
-            "No errors and no known faults in these 9 lines",
-            "But your files have 1 problem",
+            "No errors or known problems in these 9 lines",
+            "However, your files have 1 problem",
             "error KL101 at ",
         ],
     );
@@ -392,4 +395,92 @@ fn from_verdict(c: &mut Complaints) {
         run::write(&folder, "server.properties", format!("{NODE}{slip}\n"));
         c.has(&first_finding(&folder, line), &[rule]);
     }
+}
+
+/// The output of a command as one line.
+fn unwrapped(folder: &Path, args: &[&str]) -> String {
+    Vec::from_iter(run::run(folder, args).out.split_whitespace()).join(" ")
+}
+
+fn large_message(c: &mut Complaints) {
+    const PRODUCER: &str = "RecordTooLargeException: The message is 2500000 bytes when serialized which is larger than \
+                            1048576, which is the value of the max.request.size configuration.";
+    const BUFFER: &str = "RecordTooLargeException: The message is 40000000 bytes when serialized which is larger than \
+                          the total memory buffer you have configured with the buffer.memory configuration.";
+    const BROKER: &str = "RecordTooLargeException: The request included a message larger than the max message size the \
+                          server will accept.";
+
+    let folder = empty("explain-large-message");
+    let explain = |line: &str| unwrapped(&folder, &["explain", line]);
+    c.has(&explain(PRODUCER), &["The producer itself rejected", "Set max.request.size to at least 2500000"]);
+    c.has(&explain(BUFFER), &["Set buffer.memory to at least 40000000"]);
+    c.has(&explain(BROKER), &["A broker rejected", "max.message.bytes", "message.max.bytes"]);
+    c.has(&explain("RecordTooLargeException"), &["does not say whether", "Usual causes"]);
+
+    let node = single_node("localhost", "", 9092);
+    run::write(&folder, "compose.yml", &node);
+    c.has(&explain(BROKER), &["set KAFKA_MESSAGE_MAX_BYTES to", "is not set for events; the default"]);
+
+    run::write(&folder, "compose.yml", node + "      KAFKA_MESSAGE_MAX_BYTES: 9000000\n");
+    let application = "spring.kafka.bootstrap-servers=localhost:9092\nspring.kafka.producer.acks=all\n";
+    run::write(&folder, "src/main/resources/application.properties", application);
+    let out = explain(PRODUCER);
+    c.has(&out, &["Set spring.kafka.producer.properties.max.request.size to", "already accept 8.6 MiB"]);
+    c.lacks(&out, &["Usual causes", "KL613", "KL963"]);
+
+    let create = "kafka-topics --bootstrap-server localhost:9092 --create --topic scans --config max.message.bytes=2000000\n";
+    run::write(&folder, "topics.sh", create);
+    let out = explain(&format!("Error when sending message to topic scans with error: {BROKER}"));
+    c.has(&out, &["For topic scans, set max.message.bytes", "topics.sh:1"]);
+    c.lacks(&out, &["KAFKA_MESSAGE_MAX_BYTES"]);
+}
+
+fn ruled_out(c: &mut Complaints) {
+    let folder = empty("explain-ruled-out");
+    run::write(&folder, "compose.yml", single_node("localhost", "", 9092));
+    let explain = |line: &str| unwrapped(&folder, &["explain", line]);
+
+    let duplicate = |id: u8| {
+        format!(
+            "Unable to register broker {id} because the controller returned error DUPLICATE_BROKER_REGISTRATION"
+        )
+    };
+    c.has(&explain(&duplicate(1)), &["old registration"]);
+    c.lacks(&explain(&duplicate(1)), &["KL101", "KL608"]);
+    c.has(&explain(&duplicate(4)), &["KL101", "KL608"]);
+
+    let invalid = |id: &str| {
+        format!(
+            "events-1 | Invalid cluster.id in: /data/meta.properties. Expected {id}, but read b3LhX0aQSd2mVt7yNc5eKw"
+        )
+    };
+    let on_disk = explain(&invalid("MkU3OEVBNTcwNTJENDM2Qg"));
+    c.has(&on_disk, &["the data directory of events", "`kraftlint explain KL134`"]);
+    c.lacks(&on_disk, &["KL133"]);
+    c.has(&explain(&invalid("r9TfJ2pWQo6uGz1iHd4sAg")), &["KL133"]);
+}
+
+fn renamed_limit(c: &mut Complaints) {
+    let folder = empty("renamed-limit");
+    run::write(
+        &folder,
+        "producer.properties",
+        "bootstrap.servers=localhost:9092\nmax.request.size=4000000\n",
+    );
+    let check = |variable: &str| {
+        run::write(
+            &folder,
+            "compose.yml",
+            single_node("localhost", "", 9092) + &format!("      {variable}\n"),
+        );
+        unwrapped(&folder, &[])
+    };
+
+    let rename = "help: Rename KAFKA_MAX_MESSAGE_BYTES to KAFKA_MESSAGE_MAX_BYTES on each broker.";
+    c.has(&check("KAFKA_MAX_MESSAGE_BYTES: 4000000"), &[rename]);
+    c.lacks(&check("KAFKA_MESSAGE_MAX_BYTES: 4000000"), &["KL401"]);
+
+    let too_low = check("KAFKA_MAX_MESSAGE_BYTES: 3000000");
+    c.has(&too_low, &["Remove KAFKA_MAX_MESSAGE_BYTES"]);
+    c.lacks(&too_low, &[rename]);
 }

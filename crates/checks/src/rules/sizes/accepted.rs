@@ -82,7 +82,7 @@ impl Cap<'_> {
             (Holder::TopicFile, _) => format!("a topic with these settings accepts {bytes}"),
             (Holder::OneBroker(node), _) => format!("the dynamic limit of {node}"),
             (Holder::AllBrokers, _) => "the dynamic limit of all brokers".to_owned(),
-            (Holder::File(node), Source::Default(_)) => format!("{node} has Kafka's default, {bytes}"),
+            (Holder::File(node), Source::Default(_)) => format!("{node} uses Kafka's default limit"),
             (Holder::File(node), _) => format!("the limit of {node}"),
         };
         match self.source {

@@ -50,12 +50,12 @@ fn finding(setting: &Setting, producer: &str, bytes: i64, limit: i64, key: &str)
     Finding::at(
         Code::KL406,
         setting.value.slice().trim(),
-        format!("batches of {producer} can reach {}, but {key} is only {}", size(bytes), size(limit)),
+        format!("{producer} builds batches of up to {}, but {key} is only {}", size(bytes), size(limit)),
     )
-    .label("more than can be sent")
+    .label("a full batch is too large to send")
     .help(
-        "A full batch does not go through: newer producers split it, older ones give up and lose it (Expiring … record(s)). Keep \
-         batch.size below max.request.size, buffer.memory and the brokers' message.max.bytes.",
+        "Keep batch.size below max.request.size, buffer.memory and the brokers' message.max.bytes. A batch that exceeds one \
+         of them cannot be sent: newer producers split it, and older ones drop its records (Expiring … record(s)).",
     )
     .key("batch.size")
     .key(key)

@@ -46,7 +46,7 @@ impl Comparison<'_> {
             Some(percent @ 1..) => format!("{percent}%"),
             _ => "less than 1%".to_owned(),
         };
-        format!(", so compression must shrink the largest messages to {share} of their size")
+        format!(", so the largest messages only fit if they compress to {share} of their size")
     }
 
     /// How bad it is, before anything is proven.

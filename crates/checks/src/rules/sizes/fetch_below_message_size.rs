@@ -5,7 +5,7 @@ use crate::base::lookups::client_limits::{clients, written};
 use crate::base::lookups::size_limits::{brokers, limit, smallest, topic_limits};
 use crate::base::prelude::*;
 
-const WHY: &str = "Nothing fails, but with large messages each fetch returns only one batch, which is slow.";
+const WHY: &str = "Nothing fails, but each fetch returns only one large batch at a time, which is slow.";
 
 const FETCH_SIZES: [&str; 3] =
     ["replica.fetch.max.bytes", "replica.fetch.response.max.bytes", "fetch.max.bytes"];
@@ -36,18 +36,22 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 Code::KL402,
                 setting.value.slice().trim(),
                 format!(
-                    "{node} accepts messages of {}, but {key} is only {}",
+                    "{node} accepts messages of up to {}, but {key} is only {}",
                     size(message.bytes),
                     size(fetch.bytes)
                 ),
             )
-            .label(if fetch.setting.is_some() { "less than one message" } else { "above the fetch size" })
+            .label(if fetch.setting.is_some() {
+                "smaller than the largest message"
+            } else {
+                "larger than the fetch size"
+            })
             .help(WHY)
             .advise(raise_fetch_sizes(node, message.bytes))
             .node(node)
             .key(setting.key());
             if let (Some(_), Some(other)) = (fetch.setting, message.setting) {
-                finding = finding.related_value(other.value.slice().trim(), "the largest message");
+                finding = finding.related_value(other.value.slice().trim(), "the message size limit");
             }
             out.push(finding);
         }
@@ -68,16 +72,16 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 Code::KL402,
                 setting.value.slice().trim(),
                 format!(
-                    "messages can reach {}, but {key} of {} is only {}",
+                    "messages can be as large as {}, but the {key} of {} is only {}",
                     size(largest),
                     mention(consumer.name),
                     size(bytes)
                 ),
             )
-            .label("less than one message")
+            .label("smaller than the largest message")
             .help(format!("{WHY} Set {} to {largest}.", setting.name))
             .key(key)
-            .related_if(value, "the largest message");
+            .related_if(value, "the message size limit");
             out.push(finding);
         }
     }

@@ -26,10 +26,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             (written(&consumer, "heartbeat.interval.ms")?, written(&consumer, "session.timeout.ms")?);
         // Not less than the session is refused (KL804).
         (beat < session && beat.saturating_mul(2) > session).then(|| {
-            let message = format!("{} sends a heartbeat every {beat} ms, but its session ends after {session} ms", mention(consumer.name));
+            let message = format!("{} sends a heartbeat every {beat} ms, but its session times out after {session} ms", mention(consumer.name));
             Finding::at(Code::KL405, setting.place(), message)
-                .label("more than half of the session")
-                .related_value(other.place(), "the session")
+                .label("more than half of the session timeout")
+                .related_value(other.place(), "the session timeout")
                 .help(
                     "A single late heartbeat removes the consumer from its group, and the whole group rebalances. Set heartbeat.interval.ms to a \
                      third of session.timeout.ms or less.",
@@ -48,19 +48,23 @@ fn heartbeat(node: &Node, controller: &Node, session: Number<'_>) -> Option<Find
     let setting = beat.setting.or(session.setting)?;
     let is_sure = beat.value >= session.value;
     let message = format!(
-        "{node} sends a heartbeat every {} ms, but {} waits only {} ms for it",
+        "{node} sends a heartbeat every {} ms, but the broker session timeout of {} is only {} ms",
         beat.value,
-        if node == controller { "as a controller it".to_owned() } else { controller.to_string() },
+        if node == controller { "its own controller".to_owned() } else { controller.to_string() },
         session.value
     );
     let help = if is_sure {
-        "The controller removes the broker before each heartbeat, so its partitions keep losing their \
+        "The controller fences the broker before each heartbeat arrives, so its partitions keep losing their \
          leader."
     } else {
-        "A single late heartbeat removes the broker, and its partitions lose their leader."
+        "After a single late heartbeat, the controller fences the broker, and its partitions lose their leader."
     };
     let mut finding = Finding::at(Code::KL405, setting.place(), message)
-        .label(if is_sure { "the broker is removed again and again" } else { "one late heartbeat is enough" })
+        .label(if is_sure {
+            "the broker is fenced repeatedly"
+        } else {
+            "one late heartbeat gets the broker fenced"
+        })
         .severity(if is_sure { Severity::Error } else { Severity::Warning })
         .help(format!("{help} Set {BEAT} to at most half of the controllers' {SESSION}."))
         .node(node)
@@ -80,9 +84,10 @@ fn no_session(node: &Node) -> Option<Finding> {
     }
 
     let setting = least.setting.or(most.setting)?;
-    let message = format!("{node}: {MIN_SESSION} is {}, above {MAX_SESSION} of {}", least.value, most.value);
+    let message =
+        format!("{MIN_SESSION} ({}) is higher than {MAX_SESSION} ({}) on {node}", least.value, most.value);
     let finding = Finding::at(Code::KL405, setting.place(), message)
-        .label("no value is between the two")
+        .label("no session timeout satisfies both limits")
         .severity(Severity::Error)
         .help(format!(
             "The broker rejects every consumer that uses the classic group protocol (InvalidSessionTimeoutException). Lower {MIN_SESSION}, or raise {MAX_SESSION}."
@@ -102,10 +107,11 @@ fn short_fetch(node: &Node) -> Option<Finding> {
         return None;
     }
 
-    let message = format!("{node} gives up the leader of the quorum after {timeout} ms without an answer");
+    let message =
+        format!("{node} treats the quorum leader as lost after only {timeout} ms without a response");
     let finding = Finding::at(Code::KL405, setting.place(), message)
-        .label("the leader may take 500 ms to answer")
+        .label("the leader may take 500 ms to respond")
         .effect(Effect::CannotJoin, None)
-        .help("The controllers elect a leader again and again, and brokers may not be able to register. Remove the setting; its default is 2000.");
+        .help("Remove the setting; the default is 2000. With this timeout, the controllers keep electing new leaders, and brokers may be unable to register.");
     Some(finding.node(node).key(KEY))
 }

@@ -13,7 +13,8 @@ struct Limit {
     effect: &'static str,
 }
 
-const JOIN: &str = "Consumers that do not set it cannot join their group (InvalidSessionTimeoutException).";
+const JOIN: &str =
+    "Consumers that keep the default cannot join their group (InvalidSessionTimeoutException).";
 
 const LIMITS: [Limit; 3] = [
     Limit {
@@ -35,7 +36,7 @@ const LIMITS: [Limit; 3] = [
         client: "transaction.timeout.ms",
         default: 60_000,
         is_minimum: false,
-        effect: "Producers that do not set it cannot start a transaction (InvalidTransactionTimeoutException).",
+        effect: "Producers that keep the default cannot start a transaction (InvalidTransactionTimeoutException).",
     },
 ];
 
@@ -54,9 +55,9 @@ fn finding(cx: &OneNode<'_>, limit: &Limit) -> Option<Finding> {
     }
 
     let setting = found.setting?;
-    let word = if limit.is_minimum { "below" } else { "above" };
+    let word = if limit.is_minimum { "above" } else { "below" };
     let message = format!(
-        "{node} sets {} to {}, but the clients' default is {word} that: {}",
+        "{node} sets {} to {}, which is {word} the client default of {}",
         limit.key, found.value, limit.default
     );
     let finding = Finding::at(Code::KL412, setting.place(), message)

@@ -78,13 +78,13 @@ struct Cap {
 
 const SOCKET: &Cap = &Cap {
     key: "socket.request.max.bytes",
-    help: "On a larger request the broker closes the connection (InvalidReceiveException), and the producer only sees a timeout. \
-           Lower the message limit, or raise socket.request.max.bytes on every broker.",
+    help: "The broker closes the connection when a request is too large (InvalidReceiveException), and the producer only sees a timeout. \
+           Lower the message size limit, or raise socket.request.max.bytes on every broker.",
 };
 const SEGMENT: &Cap = &Cap {
     key: "log.segment.bytes",
-    help: "The broker rejects a batch that is larger than a log segment (RecordBatchTooLargeException). Lower the message limit, or \
-           raise the segment size: log.segment.bytes, or segment.bytes of a topic that sets its own.",
+    help: "The broker rejects a batch that is larger than a log segment (RecordBatchTooLargeException). Lower the message size limit, or \
+           raise the segment size: log.segment.bytes, or segment.bytes if the topic sets its own.",
 };
 
 fn finding(
@@ -111,7 +111,7 @@ fn with_message(
 ) -> Finding {
     let finding = Finding::at(Code::KL403, at, &message)
         .summary(message.replace(HOLE, "…"))
-        .label(format!("{} allows {}", what.key, cap.bytes))
+        .label(format!("{} allows only {} bytes", what.key, cap.bytes))
         .help(what.help)
         .node(node)
         .key(key)

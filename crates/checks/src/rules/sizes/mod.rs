@@ -5,6 +5,7 @@ mod batch_exceeds_request;
 mod comparison;
 mod fetch_below_message_size;
 mod fragile_timeouts;
+pub(crate) mod in_files;
 mod limit_below_client_default;
 mod message_exceeds_socket_request;
 mod message_size_mismatch;

@@ -31,7 +31,7 @@ fn oversized(node: &Node) -> Option<Finding> {
     let advice = if limit(node, "message.max.bytes").is_some_and(|message| message.bytes < DEFAULT) {
         Assignments::one(node, KEY, DEFAULT).advice()
     } else {
-        format!("Set a limit below that, and keep {} below the limit.", spelled(node, "message.max.bytes"))
+        format!("Set {KEY} below that size, and keep {} below {KEY}.", spelled(node, "message.max.bytes"))
             .into()
     };
 
@@ -40,8 +40,8 @@ fn oversized(node: &Node) -> Option<Finding> {
         .label("the default is 104857600")
         .related_value(plain.entry, "a listener without TLS")
         .help(
-            "At a port without TLS, Kafka reads the start of a TLS connection as a request of 352 MiB \
-             (369295617 bytes), and reserves that much memory each time.",
+            "When a TLS client connects to a plaintext listener, Kafka reads the handshake as a request of 352 MiB \
+             (369295617 bytes), and allocates that much memory for each connection.",
         )
         .advise(advice)
         .key(KEY);

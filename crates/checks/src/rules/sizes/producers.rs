@@ -164,9 +164,11 @@ impl<'m> Producer<'m> {
         self.value.map_or(self.anchor, Slice::span)
     }
 
-    /// `uploads may send 8 MiB (8388608 bytes)`
+    /// `uploads allows messages of up to 8 MiB (8388608 bytes)`
     pub(super) fn may_send(&self) -> String {
-        format!("{} may send {}", join_nodes(self.names.iter().copied().map(mention)), size(self.bytes))
+        let names = join_nodes(self.names.iter().copied().map(mention));
+        let verb = if self.names.len() == 1 { "allows" } else { "allow" };
+        format!("{names} {verb} messages of up to {}", size(self.bytes))
     }
 
     /// The topics that its settings name.

@@ -2,7 +2,7 @@
 
 /// What such a line means.
 pub(super) const MEANING: &str =
-    "The host is the id of a container. The broker advertises it, but this program cannot resolve it.";
+    "The broker advertises its container id as its host name, which the client cannot resolve.";
 
 /// Does a line about an unknown host name the id of a container?
 pub(super) fn names_container_id(line: &str) -> bool {

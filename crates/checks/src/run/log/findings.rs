@@ -184,13 +184,15 @@ impl Suspect {
 
     fn fits_by_terms(self, kind: Kind) -> bool {
         let is_hint = self.severity == Severity::Info;
-        if self.shared == Shared::Setting && !is_hint {
+        // A key in the wrong place is only a hint, until a log shows that its value was needed.
+        let was_needed = self.rule == Code::KL506 && kind == Kind::Cause;
+        if self.shared == Shared::Setting && (!is_hint || was_needed) {
             return true;
         }
 
         // Much advice is about an address or a folder, but never leads to an error.
         let shows_in_logs = self.severity == Severity::Error || !self.rule.meta().log.is_empty();
-        // Whoever is refused a login has reached that address.
+        // A client that fails to authenticate has reached that address.
         let least = if kind == Kind::Cause { Shared::Path } else { Shared::Address };
         shows_in_logs && self.shared >= least && (!is_hint || kind == Kind::Vague)
     }

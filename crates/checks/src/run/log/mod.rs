@@ -10,8 +10,10 @@ mod entries;
 mod findings;
 mod letters;
 mod protocols;
+mod ruled_out;
 mod signs;
 mod terms;
+mod too_large;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -25,7 +27,10 @@ use entries::{Container, Level, seconds};
 use findings::{Clue, Findings};
 use letters::{Match, PATTERNS};
 use reading::sort::{Groups, Order as _, distinct};
+pub use ruled_out::{OpenCauses, open_causes};
 use signs::Kind;
+use too_large::Rejection;
+pub use too_large::{SizeAdvice, SizeLimits, TooLarge};
 
 /// What a healthy cluster logs too is a fault if it goes on for this many seconds.
 const LASTING: u32 = 5;
@@ -132,6 +137,7 @@ impl Judge<'_> {
         let mut hits = hits(log);
         self.name_other_protocols(&mut hits);
         self.name_container_ids(&mut hits);
+        self.drop_rules_of_other_side(&mut hits);
 
         let last = |kind| hits.iter().rfind(|hit| hit.kind == kind).map(|hit| hit.entry);
         let started = last(Kind::Started);
@@ -228,7 +234,7 @@ impl Judge<'_> {
             let line = KnownLine {
                 rules: distinct(confirmed.iter().copied()),
                 confirmed,
-                meaning: "No rule knows this error, but it names a setting, address or path that has a finding.",
+                meaning: "kraftlint does not recognise this error, but has a finding about a setting, address or path in it.",
                 is_symptom: true,
                 ..KnownLine::unknown(number)
             };
@@ -259,6 +265,15 @@ impl Judge<'_> {
                 hit.rules = BTreeSet::from([Code::KL227, Code::KL228]);
                 hit.meaning = container_ids::MEANING;
             }
+        }
+    }
+
+    /// An error about a large message often shows whether the producer or a broker rejected it.
+    fn drop_rules_of_other_side(&self, hits: &mut [Hit]) {
+        for hit in hits.iter_mut().filter(|hit| hit.rules.contains(&Code::KL401)) {
+            let Some(rejection) = Rejection::at(&self.lines, hit.line) else { continue };
+            hit.rules.retain(|rule| !rejection.rules_out(*rule));
+            hit.others.retain(|rule| !rejection.rules_out(*rule));
         }
     }
 

@@ -9,16 +9,17 @@ const HTTP_STARTS: [&[u8; 4]; 11] =
 const HTTP: Sign = Sign {
     kind: Kind::Cause,
     lines: &[],
-    meaning: "This is not a size, but the first letters of HTTP, such as GET or POST. A health check, a metrics scraper or \
-              a browser uses Kafka's port, or a client uses that of a web server. A higher limit does not help.",
+    meaning: "This number is not a real size: Kafka has read the first bytes of HTTP, such as GET or POST, as a size. A health \
+              check, metrics scraper or browser is connecting to Kafka's port, or a Kafka client is connecting to a web server. \
+              Raising the limit does not help.",
     name: "http-as-size",
 };
 
 const TLS: Sign = Sign {
     kind: Kind::Cause,
     lines: &[],
-    meaning: "This is not a size, but the first bytes of TLS: one side of the connection uses TLS, and the other does not. \
-              A higher limit does not help.",
+    meaning: "This number is not a real size: Kafka has read the first bytes of TLS as a size. One side of the connection uses \
+              TLS, and the other does not. Raising the limit does not help.",
     name: "tls-as-size",
 };
 

@@ -67,13 +67,13 @@ pub(super) const SIGNS: &[Sign] = &[
             "unable to find valid certification path",
             "certificate verify failed",
         ],
-        meaning: "The trust store of this program has no certificate that signs that of the other side.",
+        meaning: "The peer's certificate is not signed by any certificate in the local trust store.",
     },
     Sign {
         name: "wrong-certificate-name",
         kind: Kind::Cause,
         lines: &["No subject alternative", "No name matching … found"],
-        meaning: "The certificate of the other side does not have the name to which this program connects.",
+        meaning: "The server's certificate does not include the host name that the client connected to.",
     },
     Sign {
         name: "wrong-password",
@@ -123,7 +123,7 @@ pub(super) const SIGNS: &[Sign] = &[
         kind: Kind::Symptom,
         // The word alone is also in `"OOMKilled": false`.
         lines: &["Reason: OOMKilled"],
-        meaning: "The container needed more memory than it could get.",
+        meaning: "The container was killed because it ran out of memory.",
     },
     Sign {
         name: "image-not-pulled",
@@ -135,7 +135,7 @@ pub(super) const SIGNS: &[Sign] = &[
             "ErrImagePull",
             "failed to resolve reference",
         ],
-        meaning: "The image does not exist, or its registry does not answer or needs a login.",
+        meaning: "The image does not exist, or its registry is unreachable or requires authentication.",
     },
     Sign {
         name: "missing-node-pool",
@@ -150,13 +150,13 @@ pub(super) const SIGNS: &[Sign] = &[
         name: "class-not-found",
         kind: Kind::Cause,
         lines: &["Invalid value … for configuration …: Class … could not be found"],
-        meaning: "The name of the class is wrong, or its jar is not on the class path.",
+        meaning: "The class name is wrong, or its jar is not on the class path.",
     },
     Sign {
         name: "no-main-class",
         kind: Kind::Symptom,
         lines: &["Could not find or load main class"],
-        meaning: "Java takes the first word that is not an option for the name of a class.",
+        meaning: "Java treats the first argument that is not an option as the name of the main class.",
     },
     Sign { name: "request-too-large", kind: Kind::Cause, lines: &["Invalid receive (size = 1"], meaning: "" },
     Sign {
@@ -178,28 +178,32 @@ pub(super) const SIGNS: &[Sign] = &[
         kind: Kind::Cause,
         // librdkafka (`rdkafka.c`) and kafka-python (`producer/kafka.py`) have one error for both limits.
         lines: &["Broker: Message size too large", "MSG_SIZE_TOO_LARGE", "MessageSizeTooLargeError"],
-        meaning: "The message is above the limit of the topic or the broker, or above that of the producer itself.",
+        meaning: "The message exceeds the size limit of the producer, the topic or the broker.",
     },
     Sign {
         name: "record-too-large",
         kind: Kind::Cause,
-        // Sarama (`errors.go`) and KafkaJS (`protocol/error.js`).
+        // The broker's log (`UnifiedLog`), Sarama (`errors.go`) and KafkaJS (`protocol/error.js`).
         lines: &[
+            "RecordTooLargeException: The record batch size in the append to … is 5 bytes which exceeds the maximum configured",
+            "The record batch size in the append to … is 5 bytes which exceeds the maximum configured",
             "Message was too large, server rejected it to avoid allocation error",
             "The request included a message larger than the max message size the server will accept",
             "MESSAGE_TOO_LARGE",
         ],
-        meaning: "The message is above the limit of the topic or the broker.",
+        meaning: "The message exceeds the size limit of the topic or the broker.",
     },
     Sign {
         name: "above-producer-limit",
         kind: Kind::Cause,
-        // kafka-python, and Sarama (`async_producer.go`).
+        // Java (`KafkaProducer`), kafka-python, and Sarama (`async_producer.go`).
         lines: &[
+            "RecordTooLargeException: The message is 5 bytes when serialized which is larger than",
+            "The message is 5 bytes when serialized which is larger than",
             "MessageSizeTooLargeError: The message is 5 bytes when serialized which is larger than the maximum request size",
             "Attempt to produce message larger than configured Producer.MaxMessageBytes",
         ],
-        meaning: "The message is above the producer's own limit, so no broker has seen it.",
+        meaning: "The message exceeds the producer's own size limit, so it never reached a broker.",
     },
     Sign { name: "connection-error", kind: Kind::Symptom, lines: &["KafkaConnectionError"], meaning: "" },
     Sign {
@@ -213,31 +217,31 @@ pub(super) const SIGNS: &[Sign] = &[
         kind: Kind::Cause,
         // `ensure` in the script `configure` of apache/kafka reads `${!1}` under `set -u`.
         lines: &["configure: line 18: !1: unbound variable"],
-        meaning: "The image's start script needs a variable that is not set. It does not say which one.",
+        meaning: "The image's start script needs a variable that is not set, but does not say which one.",
     },
     Sign {
         name: "listeners-refused",
         kind: Kind::Symptom,
         lines: &["Error creating broker listeners from"],
-        meaning: "Kafka refuses one of these listeners. The end of the line says why.",
+        meaning: "Kafka rejects one of these listeners. The end of the line says why.",
     },
     Sign {
         name: "directory-not-created",
         kind: Kind::Symptom,
         lines: &["cannot create directory … Permission denied"],
-        meaning: "The user of this program may not write to that folder.",
+        meaning: "The process runs as a user that has no write permission for this directory.",
     },
     Sign {
         name: "no-authorizer",
         kind: Kind::Cause,
         lines: &["No Authorizer is configured"],
-        meaning: "The node has no authorizer.class.name. If you have set it, check the spelling of the key.",
+        meaning: "authorizer.class.name is not set on this node. If you did set it, check the spelling of the key.",
     },
     Sign {
         name: "controller-as-broker",
         kind: Kind::Cause,
         lines: &["does not support METADATA"],
-        meaning: "The client has reached a controller listener, which does not serve clients.",
+        meaning: "The client connected to a controller listener. It must connect to a broker listener.",
     },
     Sign { name: "no-leader", kind: Kind::Passing, lines: &["LEADER_NOT_AVAILABLE"], meaning: "" },
     // People also describe what they see.
@@ -264,19 +268,19 @@ pub(super) const SIGNS: &[Sign] = &[
         name: "heap-exhausted",
         kind: Kind::Symptom,
         lines: &["OutOfMemoryError: Java heap space"],
-        meaning: "The heap is too small, or a program without TLS reads a TLS answer as a huge message.",
+        meaning: "The heap is too small, or a plaintext connection received TLS data and read it as a huge message.",
     },
     Sign {
         name: "handshake-failed",
         kind: Kind::Symptom,
         lines: &["SSL handshake failed", "Failed to process post-handshake messages"],
-        meaning: "The two sides do not agree on TLS. A line with `Caused by`, on either side, may say why.",
+        meaning: "The TLS handshake failed. A `Caused by` line in the log of the client or the server may say why.",
     },
     Sign {
         name: "login-refused",
         kind: Kind::Symptom,
         lines: &["Failed authentication with", "SaslAuthenticationException"],
-        meaning: "A login was refused.",
+        meaning: "Authentication failed.",
     },
     Sign {
         name: "no-controller",
@@ -304,7 +308,7 @@ pub(super) const SIGNS: &[Sign] = &[
             "client has run out of available brokers to talk to",
             "kafka: client has run out of available brokers to talk to",
         ],
-        meaning: "The client cannot use the broker that it starts with, or those that this broker advertises.",
+        meaning: "The client cannot reach its bootstrap server, or the addresses that the brokers advertise.",
     },
     Sign {
         name: "records-expired",
@@ -336,7 +340,7 @@ pub(super) const SIGNS: &[Sign] = &[
             "Couldn't resolve server … as DNS resolution failed",
             "No resolvable bootstrap urls",
         ],
-        meaning: "The host name is not known where this program runs.",
+        meaning: "The host name cannot be resolved from the machine or container that logged this line.",
     },
     Sign {
         name: "no-coordinator",
@@ -346,7 +350,7 @@ pub(super) const SIGNS: &[Sign] = &[
             "coordinator is not available",
             "Timeout expired … while awaiting InitProducerId",
         ],
-        meaning: "The internal topic for consumer groups or transactions does not exist, or cannot be written.",
+        meaning: "The internal topic for consumer groups or transactions does not exist, or is not writable.",
     },
     Sign {
         name: "wrong-leader",
@@ -358,13 +362,13 @@ pub(super) const SIGNS: &[Sign] = &[
             "Not leader for partition",
             "This server is not the leader for that topic-partition",
         ],
-        meaning: "The broker that answered does not lead the partition. If that goes on, the leader's address leads to another broker.",
+        meaning: "The broker that answered is not the leader of the partition. If this persists, the leader advertises an address that points to another broker.",
     },
     Sign {
         name: "bootstrap-disconnected",
         kind: Kind::Passing,
         lines: &["Bootstrap broker … disconnected"],
-        meaning: "The client has lost its first connection before it got an answer.",
+        meaning: "The connection to the bootstrap server was closed before the client got an answer.",
     },
     Sign {
         name: "",

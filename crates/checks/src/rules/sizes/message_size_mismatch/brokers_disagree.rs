@@ -8,7 +8,7 @@ use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{self, Cap, Holder, UNKNOWN};
 use crate::rules::sizes::comparison::{Comparison, Fit};
 
-const WHY: &str = "Whether a large message is accepted depends on which broker leads its partition, and that \
+const WHY: &str = "Whether a large message is accepted depends on which broker is the partition leader, which \
                    changes over time.";
 
 pub(super) fn check(cx: &OneCluster<'_>, limits: &[BrokerLimit<'_>]) -> Vec<Finding> {
@@ -43,7 +43,9 @@ fn unless_overridden(finding: Finding, running: &[(&Node, Cap<'_>)]) -> Finding 
     if running.iter().any(|(_, cap)| cap.bytes != dynamic.bytes) {
         return finding;
     }
-    finding.severity(Severity::Warning).related(dynamic.place(), "hides the difference while it is set")
+    finding
+        .severity(Severity::Warning)
+        .related(dynamic.place(), "this dynamic value hides the difference while it is set")
 }
 
 fn in_state(cx: &Context<'_>, running: &[(&Node, Cap<'_>)]) -> Option<Finding> {
@@ -65,7 +67,7 @@ fn in_state(cx: &Context<'_>, running: &[(&Node, Cap<'_>)]) -> Option<Finding> {
     let finding = Finding::new(Code::KL401, saved.place(), &message)
         .summary(message)
         .severity(Severity::Warning)
-        .label("a dynamic value, which wins over the files")
+        .label("a dynamic value, which overrides the files")
         .help(WHY)
         .advise(advice);
     Some(high.show(low.show(finding)).node(low_node).node(high_node).key(MESSAGE_MAX_BYTES))
@@ -79,7 +81,7 @@ fn in_files(limits: &[BrokerLimit<'_>]) -> Option<Finding> {
     }
 
     let mut finding = finding(lowest, highest);
-    finding.size_fault = Some("the brokers accept messages of different sizes".to_owned());
+    finding.size_fault = Some("the brokers have different message size limits".to_owned());
     for BrokerLimit { node, bytes, setting } in limits.iter().filter(|limit| limit.node != lowest.node) {
         finding = finding.node(node);
         finding = match setting {
@@ -105,7 +107,7 @@ fn in_files(limits: &[BrokerLimit<'_>]) -> Option<Finding> {
 
 fn message((low_node, low): (&Node, i64), (high_node, high): (&Node, i64)) -> String {
     format!(
-        "brokers accept messages of different sizes: {} on {low_node}, {} on {high_node}",
+        "the brokers have different message size limits: {} on {low_node}, {} on {high_node}",
         size(low),
         size(high)
     )
@@ -117,10 +119,10 @@ fn finding(lowest: &BrokerLimit<'_>, highest: &BrokerLimit<'_>) -> Finding {
 
     let finding = match setting {
         Some(setting) => {
-            Finding::at(Code::KL401, setting.place(), &message).label(format!("the smallest, on {node}"))
+            Finding::at(Code::KL401, setting.place(), &message).label(format!("the lowest limit, on {node}"))
         }
         None => Finding::new(Code::KL401, node.anchor, &message)
-            .label(format!("{node} does not set {MESSAGE_MAX_BYTES}: {bytes} by default")),
+            .label(format!("{node} does not set {MESSAGE_MAX_BYTES}; the default is {bytes}")),
     };
 
     finding.summary(message).node(node).key(MESSAGE_MAX_BYTES).help(WHY)

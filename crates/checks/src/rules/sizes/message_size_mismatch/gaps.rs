@@ -14,12 +14,14 @@ use reading::state::{Number, State};
 
 const WRITE_NUMBER: &str = "Write a plain number there, or give its variable a value.";
 const WRITE_OR_COMPARE: &str =
-    "Find the value that is really used, and check that no producer sends more than is accepted.";
-const COMPARE: &str = "Make sure that it fits the limits of the producers.";
-const OWN_TOPICS: &str = "Make sure that its own topics accept its messages.";
+    "Find out which value is used, and check that no producer sends more than the brokers and topics accept.";
+const COMPARE: &str = "Make sure that this limit is at least as high as the producers' limits.";
+const OWN_TOPICS: &str =
+    "Make sure that the topics that this producer writes to accept messages of that size.";
 const FOR_PRODUCER: &str =
-    "If it writes to this cluster, lower its limit or raise that of the brokers and topics.";
-const FOR_TOPIC: &str = "If producers write to this topic or broker, raise it or lower their limits.";
+    "If the producer writes to this cluster, lower its limit, or raise the limit of the brokers and topics.";
+const FOR_TOPIC: &str =
+    "If producers write to this topic or broker, raise its limit, or lower the producers' limits.";
 
 /// A limit that never takes effect does not show what a producer sends.
 pub(super) fn of_libraries(limits: &Limits<'_>) -> Result<(), Missing> {
@@ -31,12 +33,12 @@ pub(super) fn of_libraries(limits: &Limits<'_>) -> Result<(), Missing> {
 pub(super) fn of_producers(producers: &Producers<'_>) -> Result<(), Missing> {
     let Some((name, unknown)) = producers.unknown.first() else { return Ok(()) };
     let name = mention(name);
-    let what = format!("{MAX_REQUEST_SIZE} of {name} is not known");
+    let what = format!("the {MAX_REQUEST_SIZE} of {name} is not known");
     Err(match unknown {
         Unknown::Value(value) => {
             Missing::to_supply(what, first_hole(value).unwrap_or(value.span()), WRITE_NUMBER)
         }
-        Unknown::Settings(place) => Missing::beyond_files(what, *place, "Set it in that file."),
+        Unknown::Settings(place) => Missing::beyond_files(what, *place, "Set max.request.size in that file."),
     })
 }
 
@@ -71,7 +73,7 @@ pub(super) fn of_comparison(compared: &Comparison<'_>, limits: &Limits<'_>) -> R
         Fit::Partly => Err(Missing::to_supply(what, place, OWN_TOPICS)),
         Fit::IfRaised { topic, .. } => Err(Missing::to_supply(what, topic.limit.place, OWN_TOPICS)),
         Fit::OnlyInState { .. } => {
-            Err(Missing::beyond_files(what, place, "Add the limit of the cluster to the files."))
+            Err(Missing::beyond_files(what, place, "Add the running cluster's limit to the files."))
         }
         _ if bottleneck.is_some_and(|limit| compared.may_shrink_to(limit)) => Ok(()),
         _ => Err(Missing::beyond_files(what, place, FOR_PRODUCER)),
@@ -80,7 +82,7 @@ pub(super) fn of_comparison(compared: &Comparison<'_>, limits: &Limits<'_>) -> R
 
 /// No file can show how well messages compress, so `--strict` does not ask for that.
 pub(super) fn of_compression(compared: &Comparison<'_>, limits: &Limits<'_>) -> Missing {
-    let help = "If they do not compress that well, lower its limit or raise that of the brokers and topics.";
+    let help = "If the messages do not compress that well, lower the producer's limit, or raise the limit of the brokers and topics.";
     Missing::beyond_files(both_limits(compared, limits), compared.producer.place(), help)
 }
 
@@ -106,8 +108,11 @@ fn both_limits(compared: &Comparison<'_>, limits: &Limits<'_>) -> String {
         }
         Fit::IfRaised { topic, cap } => {
             let name = topic.name.as_ref().map_or("a topic".to_owned(), |name| format!("topic {name}"));
-            let limit = topic.limit.bytes.map_or("an unknown limit".to_owned(), size);
-            parts.push(format!("{}, but {name} may get {limit}", all.describe(cap)));
+            let limit = topic
+                .limit
+                .bytes
+                .map_or("an unknown limit".to_owned(), |bytes| format!("a limit of {}", size(bytes)));
+            parts.push(format!("{}, but {name} may be configured with {limit}", all.describe(cap)));
         }
         Fit::OnlyInState { .. } => {
             return format!("only the saved state shows that the cluster accepts {}", size(producer.bytes));
@@ -123,11 +128,13 @@ fn both_limits(compared: &Comparison<'_>, limits: &Limits<'_>) -> String {
 fn why_unsure(reason: Unsure) -> &'static str {
     match reason {
         Unsure::SeveralClusters => "the producer may write to another cluster in these files",
-        Unsure::OtherAddress => "the producer names an address that these files do not give to this cluster",
+        Unsure::OtherAddress => {
+            "the producer connects to an address that this cluster does not have in these files"
+        }
         Unsure::OtherStage => "the producer's limit is for another stage or profile",
         Unsure::OtherPart => "the cluster seems to be for tests, an example or another module",
         Unsure::OtherPlatform => "the producer runs in Kubernetes, and this cluster in Compose",
-        Unsure::NotInUse => "the producer's limit seems to be a sample, for tests, or overridden",
+        Unsure::NotInUse => "the producer's limit seems to be a sample, a test value or overridden",
         Unsure::TestCode => "the producer's path suggests a test or an example",
     }
 }
@@ -137,10 +144,8 @@ pub(super) fn of_nearby_producers(limits: &Limits<'_>) -> Result<i64, Missing> {
     let Some(LooseLimit { place, bytes }) = limits.nearby.most_sent else { return Ok(0) };
     let (what, help) = match bytes {
         Some(bytes) if bytes <= limits.lowest() => return Ok(bytes),
-        Some(bytes) => (format!("this limit of {} may be that of a producer", size(bytes)), FOR_PRODUCER),
-        None => {
-            ("a producer's size limit is set here, but its value is not known".to_owned(), WRITE_OR_COMPARE)
-        }
+        Some(bytes) => (format!("this limit of {} may belong to a producer", size(bytes)), FOR_PRODUCER),
+        None => ("a producer sets a size limit whose value is not known".to_owned(), WRITE_OR_COMPARE),
     };
     Err(Missing::to_supply(format!("{what}; {}", limits.describe_lowest()), place, help))
 }
@@ -160,7 +165,7 @@ pub(super) fn of_other_limits(
         && cx.settings.restarts.is_empty()
     {
         let what = format!(
-            "producers may send {}, but the saved state shows a limit of {}",
+            "producers allow messages of up to {}, but the saved state shows a limit of {}",
             size(sent),
             size(value)
         );
@@ -172,14 +177,17 @@ pub(super) fn of_other_limits(
         Some(bytes) if bytes >= sent => return Ok(()),
         Some(bytes) => (
             format!(
-                "a topic or broker may only accept {}, but producers may send {}",
+                "a topic or broker may accept only {}, but producers allow up to {}",
                 size(bytes),
                 size(sent)
             ),
             FOR_TOPIC,
         ),
         None => (
-            format!("the limit of a topic or broker is not known; producers may send {}", size(sent)),
+            format!(
+                "the limit of a topic or broker is not known; producers allow messages of up to {}",
+                size(sent)
+            ),
             WRITE_OR_COMPARE,
         ),
     };
@@ -195,7 +203,7 @@ fn of_topic_files(cx: &Subject<'_>, bytes: i64) -> Result<(), Missing> {
         };
         if cx.concerns(topic.file, cx.first) && limit.number::<i64>().is_none_or(|limit| limit < bytes) {
             let what = format!(
-                "the topic of this file may accept less than the {} that producers send",
+                "the topic in this file may accept less than the {} that producers allow",
                 size(bytes)
             );
             return Err(Missing::to_supply(what, limit.span(), COMPARE));
@@ -221,14 +229,14 @@ pub(super) fn of_commands(cx: &Subject<'_>) -> Result<(), Missing> {
 
     let topics = cx.topics();
     if let Some(file) = topics.clone().find_map(model::unread_config_file) {
-        let what = format!("a file that was not found may set {MAX_MESSAGE_BYTES} of a topic");
+        let what = format!("a file that was not found may set a topic's {MAX_MESSAGE_BYTES}");
         return Err(Missing::to_supply(what, file.span(), COMPARE));
     }
     for (key, value) in topics.flat_map(|topic| &topic.configs) {
         let hole = if key.as_str() == MAX_MESSAGE_BYTES { not_a_number(value) } else { first_hole(key) };
         if let Some(place) = hole {
             return Err(Missing::to_supply(
-                format!("{MAX_MESSAGE_BYTES} of a topic is not known"),
+                format!("a topic's {MAX_MESSAGE_BYTES} is not known"),
                 place,
                 WRITE_NUMBER,
             ));

@@ -11,12 +11,29 @@ use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{Accepted, Cap, Holder};
 use crate::rules::sizes::producers::Producer;
 
+const REPLICA_FETCH: &str = "replica.fetch.max.bytes";
+
 /// A limit that the user has written on a broker.
 #[derive(Clone, Copy)]
 pub(super) struct Written<'m> {
     node: &'m Node,
     setting: &'m Setting,
     pub(super) bytes: i64,
+}
+
+impl Written<'_> {
+    /// The name that `key` must have in the place of this setting: a property stays a property, and a variable keeps its prefix.
+    fn spell(&self, key: &str) -> String {
+        let in_capitals = |key: &str| key.to_uppercase().replace('.', "_");
+        let (name, own) = (self.setting.name.as_str(), self.setting.key());
+        if let Some(prefix) = name.strip_suffix(own) {
+            return format!("{prefix}{key}");
+        }
+        match name.strip_suffix(&in_capitals(own)) {
+            Some(prefix) => format!("{prefix}{}", in_capitals(key)),
+            None => spelled(self.node, key),
+        }
+    }
 }
 
 impl fmt::Display for Written<'_> {
@@ -59,19 +76,56 @@ impl<'m> Misplaced<'m> {
         self.all().find(|own| matches!(cap.holder, Holder::File(_)) && own.bytes != cap.bytes)
     }
 
-    /// Points to all of them, and names the right key.
-    pub(super) fn explain(&self, mut finding: Finding) -> Finding {
+    /// Adds a label for each ignored limit.
+    pub(super) fn show(&self, mut finding: Finding) -> Finding {
         for own in self.all() {
             let is_for_topics = own.setting.key() == MAX_MESSAGE_BYTES;
             let label = if is_for_topics { "a topic setting" } else { "a producer setting" };
             finding = finding.related(own.setting.name.span(), label);
         }
+        finding
+    }
 
+    /// Adds the advice to remove the ignored limits, and names the right key.
+    pub(super) fn advise_removal(&self, finding: Finding) -> Finding {
         let kinds = Vec::from_iter(self.of_topics.first().into_iter().chain(self.of_producers.first()));
         let Some(first) = kinds.first() else { return finding };
         let names = join_names(&Vec::from_iter(kinds.iter().map(|own| own.setting.name.as_str())));
         let right = spelled(first.node, MESSAGE_MAX_BYTES);
-        finding.advise(format!("Remove {names} from the brokers: their limit is called {right}."))
+        finding.advise(format!("Remove {names} from the brokers: a broker's limit is set with {right}."))
+    }
+
+    /// The advice to rename the topic's key, if that alone makes every broker accept messages of `bytes`.
+    pub(super) fn rename(&self, accepted: &Accepted<'_>, bytes: i64) -> Option<String> {
+        let highest = self.of_topics.iter().map(|own| own.bytes).max()?;
+        for (node, cap) in &accepted.brokers {
+            let own = self.of_topics.iter().find(|own| own.node == *node)?;
+            let has_limit = cap.is_dynamic() || !written(&[node], MESSAGE_MAX_BYTES).is_empty();
+            if has_limit || own.bytes < bytes || !has_room_for(node, highest) {
+                return None;
+            }
+        }
+
+        let rename = |own: &Written<'_>| format!("{} to {}", own.setting.name, own.spell(MESSAGE_MAX_BYTES));
+        let mut help =
+            format!("Rename {} on each broker", join_names(&distinct(self.of_topics.iter().map(rename))));
+        if self.of_topics.iter().any(|own| own.bytes != highest) {
+            help += &format!(", and give all brokers the same value, {highest}");
+        }
+        help += &format!(
+            ". Brokers ignore {MAX_MESSAGE_BYTES}, which is a topic setting, so they reject large messages with a RecordTooLargeException."
+        );
+        if let Some(own) = self.of_producers.first() {
+            help += &format!(" Also remove {} from the brokers: it is a producer setting.", own.setting.name);
+        }
+
+        let fetches_less =
+            |own: &&Written<'_>| limit(own.node, REPLICA_FETCH).is_some_and(|fetch| fetch.bytes < highest);
+        if let Some(own) = self.of_topics.iter().find(fetches_less).filter(|_| accepted.brokers.len() > 1) {
+            help +=
+                &format!(" To keep replication fast, also set {} to {highest}.", own.spell(REPLICA_FETCH));
+        }
+        Some(help)
     }
 
     /// The most that producers are meant to send.
@@ -88,7 +142,7 @@ impl<'m> Misplaced<'m> {
     ) -> Option<Finding> {
         let (finding, bytes) =
             among_brokers(brokers, self).or_else(|| below_producer(self, producers, accepted))?;
-        let finding = self.explain(finding).severity(Severity::Warning);
+        let finding = self.advise_removal(self.show(finding)).severity(Severity::Warning);
         Some(finding.advise(what_to_set(brokers, bytes)).keys([MAX_REQUEST_SIZE, MESSAGE_MAX_BYTES]))
     }
 }
@@ -108,15 +162,15 @@ fn among_brokers(brokers: &[&Node], misplaced: &Misplaced<'_>) -> Option<(Findin
     let is_lower_odd = distinct(too_low.map(|own| own.node.at)).len() < too_high.count();
 
     let message = if is_lower_odd {
-        format!("{accepted} on {} is below {sent}, and a broker ignores {ignored}", accepted.node)
+        format!("{accepted} on {} is below {sent}, and brokers ignore {ignored}", accepted.node)
     } else {
-        format!("{sent} on {} is above {accepted}, and a broker ignores {ignored}", sent.node)
+        format!("{sent} on {} is above {accepted}, and brokers ignore {ignored}", sent.node)
     };
     let mut finding = Finding::at(Code::KL401, sent.setting.place(), &message)
         .summary(message)
         .label("the higher limit")
         .related_value(accepted.setting.place(), "the lower limit")
-        .help("max.request.size is a setting of producers, so the broker ignores it.");
+        .help("max.request.size is a producer setting, so it has no effect on a broker.");
     // Baselines know the finding by the higher limit, so only the blame moves.
     finding.blame = is_lower_odd.then(|| Box::new(blame_lower(accepted)));
     Some((finding.node(sent.node), sent.bytes))
@@ -140,21 +194,21 @@ fn below_producer(
     };
     let producer = producers.iter().copied().filter(exceeds).max_by_key(|producer| producer.bytes)?;
 
-    let (names, bytes) = (join_nodes(producer.names.iter().copied().map(mention)), producer.bytes);
-    let message =
-        format!("{names} may send {}, but {} has {meant}, which a broker ignores", size(bytes), meant.node);
+    let message = format!("{}, but {} sets {meant}, which brokers ignore", producer.may_send(), meant.node);
     let finding = Finding::at(Code::KL401, producer.value?, &message)
         .summary(message)
         .label("the higher limit")
-        .help("If the lower limit took effect, the broker would reject messages between the two.");
-    Some((finding.node(meant.node), bytes))
+        .help("If the lower limit took effect, the broker would reject the producer's largest messages.");
+    Some((finding.node(meant.node), producer.bytes))
 }
 
 fn what_to_set(brokers: &[&Node], bytes: i64) -> String {
     // A lower limit would reject messages that pass today.
     let accepts = |node: &&Node| limit(node, MESSAGE_MAX_BYTES).is_some_and(|own| own.bytes >= bytes);
     if brokers.iter().any(accepts) || !brokers.iter().all(|node| has_room_for(node, bytes)) {
-        return format!("Keep {MAX_REQUEST_SIZE} of each producer at or below that limit.");
+        return format!("Keep each producer's {MAX_REQUEST_SIZE} at or below that limit.");
     }
-    format!("Set that to {bytes} on every broker, and {MAX_REQUEST_SIZE} to {bytes} on each producer.")
+    format!(
+        "Set that key to {bytes} on every broker, and set {MAX_REQUEST_SIZE} to {bytes} on each producer."
+    )
 }

@@ -30,7 +30,7 @@ pub(super) const CHECK: Founding = Founding {
     relies_on: Reliance::on(&[MESSAGE_MAX_BYTES], Members::Any),
 };
 
-const NO_LIMIT: &str = "no client limit was found";
+const NO_LIMIT: &str = "no producer limit was found";
 
 /// Reports size limits that do not fit. If there are none, the check only holds if no limit that matters is unknown (`gaps`).
 fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
@@ -50,7 +50,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
         return Ok(Outcome::Broken);
     }
     if brokers.is_empty() {
-        return does_not_apply("no broker is in these files");
+        return does_not_apply("these files contain no broker");
     }
 
     gaps::of_libraries(&limits)?;
@@ -150,12 +150,12 @@ fn without_producers(
     let accepted = gaps::of_brokers(cx, brokers, limits)?;
     if let Some(meant) = meant {
         return Ok(Outcome::Holds(format!(
-            "the brokers accept {} and ignore their {meant}; {NO_LIMIT}",
+            "the brokers accept up to {}; {meant} has no effect on a broker, and {NO_LIMIT}",
             size(accepted)
         )));
     }
     if have_one_limit(cx, brokers) && gaps::of_commands(cx).is_ok() {
-        return Ok(Outcome::Holds(format!("all brokers accept {}; {NO_LIMIT}", rough_size(accepted))));
+        return Ok(Outcome::Holds(format!("all brokers accept up to {}; {NO_LIMIT}", rough_size(accepted))));
     }
     does_not_apply(NO_LIMIT)
 }

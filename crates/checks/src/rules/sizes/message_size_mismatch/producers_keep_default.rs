@@ -46,14 +46,16 @@ pub(super) fn check(
     }
 
     let BrokerLimit { node, bytes, .. } = lowest;
-    let message =
-        format!("{node} accepts messages of {}, but producers send at most 1 MiB by default", size(*bytes));
+    let message = format!(
+        "{node} accepts messages of up to {}, but producers send at most 1 MiB by default",
+        size(*bytes)
+    );
     let finding = Finding::at(Code::KL401, setting.place(), message)
         .severity(Severity::Info)
-        .label("only raises the limit of the broker")
-        .related(producer.anchor, "no other limit was found for this client")
-        .help("A producer refuses larger messages itself.")
-        .advise("Raise its limit, too: max.request.size in Java, message.max.bytes in librdkafka.");
+        .label("raises only the broker's limit")
+        .related(producer.anchor, "no size limit was found for this client")
+        .help("A producer rejects larger messages before they reach a broker.")
+        .advise("Raise the producer's limit too: max.request.size in Java, message.max.bytes in librdkafka.");
     Some(finding.node(node).key(MESSAGE_MAX_BYTES))
 }
 
@@ -66,7 +68,7 @@ pub(super) fn gap(cx: &OneCluster<'_>, brokers: &[&Node]) -> Result<(), Missing>
     let Some(name) = in_code.or(in_settings.map(|client| &client.name)) else { return Ok(()) };
 
     let what = format!(
-        "{} ignores its {MAX_REQUEST_SIZE} of {}, and {} seems to keep its default of 1 MiB",
+        "{} sets {MAX_REQUEST_SIZE} to {}, which brokers ignore, and {} seems to use the default of 1 MiB",
         ignored.node,
         size(ignored.bytes),
         mention(name)
@@ -107,15 +109,17 @@ fn raised_in_wrong_place(
     let name = mention(name);
 
     let message = format!(
-        "{MAX_REQUEST_SIZE} is set on the node {node}, but brokers ignore it, so the client {name} still sends at most 1 MiB"
+        "{MAX_REQUEST_SIZE} is set on {node}, but brokers ignore it, so the client {name} still sends at most 1 MiB"
     );
     let finding = Finding::at(Code::KL401, ignored.name.slice(), &message)
         .summary(message)
         .severity(Severity::Warning)
         .label("a producer setting")
-        .related(anchor, "keeps the default")
-        .help("The producer refuses larger messages itself (RecordTooLargeException).")
-        .advise(format!("Remove it here, and set {key} to this value in the client {name}."));
+        .related(anchor, "uses the default limit")
+        .help("The producer itself rejects larger messages with a RecordTooLargeException.")
+        .advise(format!(
+            "Remove the setting from the broker, and set {key} to the same value in the client {name}."
+        ));
     Some(finding.node(node).key(ignored.key))
 }
 

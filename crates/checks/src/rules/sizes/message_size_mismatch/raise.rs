@@ -19,11 +19,12 @@ pub(super) fn instead(cx: &Context<'_>, all: &Accepted<'_>, cap: Cap<'_>, bytes:
         Holder::Topic(_) if cap.is_from_state() => {
             let (node, _) = all.brokers.first()?;
             let task = Task::SetTopic { key: MAX_MESSAGE_BYTES, value: bytes.to_string() };
-            Some(Tools::of(cx, node).run_after("Or, for each topic that it writes to,", task))
+            Some(Tools::of(cx, node).run_after("Or, for each topic that the producer writes to,", task))
         }
-        Holder::Topic(_) => {
-            Some(format!("Or set {MAX_MESSAGE_BYTES} to {bytes} on each topic that it writes to.").into())
-        }
+        Holder::Topic(_) => Some(
+            format!("Or set {MAX_MESSAGE_BYTES} to {bytes} on each topic that the producer writes to.")
+                .into(),
+        ),
         Holder::TopicFile => {
             Some(format!("Or set {MAX_MESSAGE_BYTES} to {bytes} in the topic's file, and apply it.").into())
         }
@@ -31,22 +32,25 @@ pub(super) fn instead(cx: &Context<'_>, all: &Accepted<'_>, cap: Cap<'_>, bytes:
             let raised = Assignments::numbers(node, &[MESSAGE_MAX_BYTES], common);
             Some(raised.advice_after("Or, for every broker,"))
         }
-        _ if cap.is_dynamic() && !cap.is_from_state() => {
-            Some(format!("Or change the value in that command to {common}, and run it again.").into())
-        }
+        _ if cap.is_dynamic() && !cap.is_from_state() => Some(
+            format!(
+                "Or change the limit to {common} in the command that sets it, and run that command again."
+            )
+            .into(),
+        ),
         _ if all.brokers.iter().any(|(_, cap)| matches!(cap.holder, Holder::OneBroker(_))) => {
             let (node, _) = all.brokers.first()?;
             Some(Tools::of(cx, node).run_after("Or, for every broker,", on_one_broker(common)))
         }
         _ => {
             let (node, _) = all.brokers.first()?;
-            let lead = "Or, because the dynamic value wins over the files,";
+            let lead = "Or, to raise the dynamic limit that overrides the files,";
             Some(Tools::of(cx, node).run_after(lead, alter("--entity-default", common)))
         }
     }
 }
 
-/// This wins over every other value that a broker has.
+/// This overrides every other value that a broker has.
 pub(super) fn on_one_broker(bytes: i64) -> Task {
     alter("--entity-name ID", bytes)
 }

@@ -11,7 +11,7 @@ use crate::rules::sizes::comparison::{Comparison, Fit, Limits};
 use crate::rules::sizes::producers::{Basis, Producer};
 use model::size_limits::Reach;
 
-const WHY: &str = "The broker rejects messages between the two limits (RecordTooLargeException).";
+const WHY: &str = "Messages that exceed the lower limit are rejected with a RecordTooLargeException.";
 
 /// The highest limit that someone has given a consumer or the replicas.
 fn largest_fetch(cx: &OneCluster<'_>, brokers: &[&Node]) -> i64 {
@@ -51,7 +51,7 @@ impl<'m> Rejections<'m> {
                 let finding = self.weighed(self.rejected(compared, cap), compared, cap, in_files);
                 match self.limits.files.most(&producer.topic_names()) {
                     Some(promised) if in_files.is_none() && !cap.is_from_state() => {
-                        finding.related(promised.place(), "the saved state does not have this limit")
+                        finding.related(promised.place(), "this limit is not in the saved state")
                     }
                     _ => finding,
                 }
@@ -117,7 +117,7 @@ impl<'m> Rejections<'m> {
         // topic, a consumer or the replicas does expect large messages.
         let accepted = cap.bytes.max(of_brokers);
         let are_expected = accepted > DEFAULT_LIMIT || self.largest_fetch > accepted;
-        (!are_expected).then_some("no other limit was raised, so such large messages may never be sent")
+        (!are_expected).then_some("the files do not show that such large messages are really sent")
     }
 
     fn rejected(&self, compared: &Comparison<'_>, cap: Cap<'_>) -> Finding {
@@ -143,33 +143,41 @@ impl<'m> Rejections<'m> {
             if inherited.is_some() { all.for_other_topics(cap) } else { String::new() },
             other_clusters(producer.reach),
         );
-        let mut finding = match self.misplaced.meant_for(cap) {
+        let meant = self.misplaced.meant_for(cap);
+        let rename = meant.and_then(|_| self.misplaced.rename(all, producer.bytes));
+        let mut finding = match meant {
             Some(meant) => {
-                let but = format!("{but}; a broker ignores {meant}");
-                self.misplaced.explain(finding(producer, &but).help(WHY))
+                let but = format!("{but}; {meant} has no effect on a broker");
+                self.misplaced.show(finding(producer, &but))
             }
-            None => finding(producer, &but).help(WHY),
+            None => finding(producer, &but),
         };
         if let Holder::Topic(name) = cap.holder {
             let named = producer.topics.iter().find(|topic| topic.as_str() == name);
-            finding = finding.related_if(named.copied(), "its topic");
+            finding = finding.related_if(named.copied(), "the producer writes to this topic");
         }
 
         // A higher limit of the brokers does not help if it writes to a topic that has its own.
         let to_raise = if producer.topics.is_empty() { all.highest.unwrap_or(cap) } else { cap };
-        let mut finding = cap.show(to_raise.show(finding)).advise(lower);
+        let mut finding = cap.show(to_raise.show(finding));
         let who = if cap.is_of_topic() { "a topic" } else { "Kafka" };
         finding.size_fault = Some(format!("{who} rejects messages above {}", rough_size(bytes)));
         if let Some(inherited) = inherited {
             finding = inherited.show(finding);
         }
-        match raise::instead(self.cx, all, to_raise, producer.bytes) {
+        if let Some(rename) = rename {
+            return finding.help(rename);
+        }
+
+        finding = finding.help(WHY).advise(lower);
+        let finding = match raise::instead(self.cx, all, to_raise, producer.bytes) {
             Some(raise) if inherited.is_some() => finding.advise(raise).advise(format!(
                 "For topics without their own limit, you can raise {MESSAGE_MAX_BYTES} on every broker instead."
             )),
             Some(raise) => finding.advise(raise),
             None => finding,
-        }
+        };
+        if meant.is_some() { self.misplaced.advise_removal(finding) } else { finding }
     }
 }
 
@@ -177,15 +185,15 @@ impl<'m> Rejections<'m> {
 fn only_in_files(producer: &Producer<'_>, in_files: Cap<'_>, real: Cap<'_>) -> Finding {
     let finding = finding(producer, &format!("the files only allow {}", size(in_files.bytes)));
     real.show(in_files.show(finding)).severity(Severity::Info).label("more than the files allow").help(
-        "The saved state shows a limit that is high enough, but a cluster that is built from these files \
-         will not have it. Add that limit to the files.",
+        "Add the higher limit from the saved state to the files. The running cluster has it, but a new cluster \
+         built from these files would not.",
     )
 }
 
 fn other_clusters(reach: &Reach) -> &'static str {
     match reach {
-        Reach::SameAddress => "; this is a second cluster at its address",
-        Reach::OrOneOf(_) => "; no other cluster that it may reach accepts enough either",
+        Reach::SameAddress => "; this is one of several clusters at the producer's address",
+        Reach::OrOneOf(_) => "; the other clusters that the producer may reach have too low a limit as well",
         Reach::Likely | Reach::Unsure(_) => "",
     }
 }
@@ -195,7 +203,7 @@ fn finding(producer: &Producer<'_>, but: &str) -> Finding {
     let finding = match producer.value {
         Some(value) => Finding::at(Code::KL401, value, &message).label("the producer's limit"),
         None => Finding::new(Code::KL401, producer.place(), &message)
-            .label(format!("keeps the default of {MAX_REQUEST_SIZE}")),
+            .label(format!("uses the default {MAX_REQUEST_SIZE}")),
     };
     finding.summary(message).keys([MAX_REQUEST_SIZE, MESSAGE_MAX_BYTES])
 }
