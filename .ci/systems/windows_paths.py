@@ -182,7 +182,7 @@ class Paths(unittest.TestCase):
     def test_a_path_in_a_container_has_no_drive(self) -> None:
         text = self.host3.replace("data:/", "d:/").replace("  data:", "  d:")
         self.write("k/host3/compose.yml", text)
-        self.assertIn("Compose takes d: for a drive", self.kraftlint("--format", "concise", "k"))
+        self.assertIn("Compose treats d: as a Windows drive letter", self.kraftlint("--format", "concise", "k"))
 
     def test_sarif_has_uris(self) -> None:
         uri = f'"file:///{slashes(self.top)}/k/host3/compose.yml"'

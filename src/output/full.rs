@@ -57,7 +57,12 @@ pub(super) fn write(report: &Report, options: &Options, out: &mut dyn io::Write)
     left_out.order_by_key(|((code, file), _)| (*file, *code));
     for ((code, file), n) in left_out {
         let (more, name) = (count(n - MOST_FINDINGS, "more finding"), plain(report.sources.name(file)));
-        writeln!(out, "\n{name}: {more} of {} {}; `--format concise` lists them all", code.id(), code.name())?;
+        writeln!(
+            out,
+            "\n{name}: {more} of {} {}; `--format concise` lists them all",
+            code.id(),
+            code.name()
+        )?;
     }
     Ok(())
 }

@@ -5,7 +5,7 @@ import script from "../generated/worker.txt";
 import type { Questions, Request } from "./protocol";
 
 const MOST_SECONDS = 10;
-const WHAT_NOW = "Your files are still here. Undo your last change, or check them with the kraftlint program.";
+const WHAT_NOW = "Your files are still here. Undo your last change, or check them with kraftlint on the command line.";
 
 /** Once the engine is here, the page may not even ask its own server for anything. */
 const OFFLINE =

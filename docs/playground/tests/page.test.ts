@@ -128,7 +128,7 @@ scenario("a log leads to its cause, and a rule's page opens in place", async () 
   await page.locator(".log").getByRole("button", { name: "host3/compose.yml:10:22" }).click();
   equal(await selected(), "2");
   await click("KL101");
-  match(await text("#rule[open]"), /What it finds.*need the program/s);
+  match(await text("#rule[open]"), /What it finds.*install kraftlint/s);
 });
 
 scenario("settings count, and files can be renamed and removed", async () => {

@@ -76,7 +76,9 @@ impl<'v, 'r> Page<'v, 'r> {
             return help;
         }
         match self.helps.borrow_mut().entry((finding.code, place.file, help.join("\n"))) {
-            Entry::Occupied(line) => vec![format!("The advice for line {} above also applies here.", line.get())],
+            Entry::Occupied(line) => {
+                vec![format!("The advice for line {} above also applies here.", line.get())]
+            }
             Entry::Vacant(line) => {
                 line.insert(self.views.position(place).0);
                 help

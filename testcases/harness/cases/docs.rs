@@ -270,8 +270,8 @@ fn readme_figures(c: &mut Complaints) {
     let releases: Vec<&str> = VersionSet::all().iter().map(Release::name).collect();
     let (count, first, last) = (releases.len(), releases[0], releases[releases.len() - 1]);
     let figures = format!(
-        "- **Rules:** {rules}, of which {with_fix} can offer a fix (`kraftlint rules`).\n\
-         - **Kafka:** {count} releases from {first} to {last}. The tests [compare its verdicts](docs/src/parity.md) with those of each release.\n"
+        "In all, kraftlint has {rules} rules, of which {with_fix} can offer a fix. \
+         It knows {count} Kafka releases, from {first} to {last}.\n"
     );
     generated("README.md", "figures", &figures, c);
 }

@@ -116,7 +116,7 @@ fn each_step(complaints: &mut Complaints) {
         (
             &[("x", "qYt2K7hPRk6sXw9uVb3LNg", "${ID:?}")],
             "forms",
-            "if all nodes were formatted with one cluster id",
+            "if all nodes are formatted with the same cluster id",
         ),
         (&[("x", "ID: 4", "ID: ${ID:?}")], "unknown", "settings are not known for x"),
         // Which nodes start?
@@ -124,7 +124,7 @@ fn each_step(complaints: &mut Complaints) {
         (&[("abc", "image:", "volumes: ['./new:/etc/kafka']\n    image:")], "at-risk", "KL307"),
         (&[("bc", "image:", WAITS)], "fails", "needs 2 of 3 voters"),
         (&[("a", "image:", "imgae: x\n    image:")], "fails", "none of its nodes will come up"),
-        (&[("xy", "image:", "ports: ['7000:9092']\n    image:")], "partly", "only partly form"),
+        (&[("xy", "image:", "ports: ['7000:9092']\n    image:")], "partly", "only partly start"),
         // Is there one leader?
         (&[("a", ",2@b:9093,3@c:9093", "")], "at-risk", "two leaders"),
         (&[("abc", "://:9093", "://:9094")], "fails", "needs 2 of 3 voters"),
@@ -179,6 +179,6 @@ fn formats(complaints: &mut Complaints) {
     let json: serde_json::Value = serde_json::from_str(&run::render(&report, Format::Json)).unwrap();
     complaints.equal("verdict", &Some("partly"), &json["clusters"][0]["verdict"].as_str());
     complaints
-        .has(&run::render(&report, Format::Markdown), &["- **✗** ", "will only partly form: y cannot join"]);
+        .has(&run::render(&report, Format::Markdown), &["- **✗** ", "will only partly start: y cannot join"]);
     complaints.has(&run::render(&lint(&[]), Format::Markdown), &["\n- **✓** "]);
 }

@@ -275,7 +275,7 @@ fn markdown(comment: &str, faults: usize, c: &mut Complaints) {
         format!("markdown: {} characters", comment.chars().count())
     });
     let items = comment.lines().filter(|l| l.starts_with("- **KL")).count();
-    if !comment.contains("left out here") {
+    if !comment.contains("not shown**") {
         c.equal("markdown items", &faults, &items);
     }
     c.equal(

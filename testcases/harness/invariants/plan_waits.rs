@@ -88,7 +88,7 @@ fn ends_no_wait(formation: &Formation) -> bool {
     let mut errors = formation.obstacles.iter().filter(|one| one.severity == Severity::Error);
     match ClusterVerdict::of(formation) {
         _ if leaves_nodes_down(formation) => true,
-        ClusterVerdict::Unusable if formation.summary.contains("cannot copy data") => true,
+        ClusterVerdict::Unusable if formation.summary.contains("cannot replicate from") => true,
         _ => errors.any(|one| STOP_REPLICATION.contains(&one.code)),
     }
 }

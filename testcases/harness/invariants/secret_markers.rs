@@ -259,7 +259,7 @@ fn check(form: &Form, folder: &Path, marker: &str, with_values: bool, is_first: 
 /// git accepts the diff, unless kraftlint says that it does not.
 fn applies(folder: &Path) -> Result<(), String> {
     let ran = run::run(folder, &["--diff", "--unsafe-fixes"]);
-    if ran.out.is_empty() || ran.err.contains("not a patch") {
+    if ran.out.is_empty() || ran.err.contains("cannot be applied as a patch") {
         return Ok(());
     }
     let mut git = child::command("git");

@@ -121,7 +121,7 @@ fn contradicting_copy(c: &mut Complaints) {
     run::write(folder.path(), "compose.yml", compose());
     run::write(folder.path(), "server.properties", COPY.replace("2@bus2:9093,", ""));
     let ran = run::run(folder.path(), &["."]);
-    c.has(&(ran.out + &ran.err), &["should form, but has 1 warning"]);
+    c.has(&(ran.out + &ran.err), &["should form a cluster, but has 1 warning"]);
 
     for (old, new, code) in CONTRADICTIONS {
         for paths in [&["."][..], &[".", "server.properties"]] {

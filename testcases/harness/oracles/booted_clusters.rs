@@ -111,7 +111,7 @@ fn page(complaints: &mut Complaints) {
             counts.entry(release.clone()).or_default()[kind] += 1;
         }
     }
-    let mut table = "| release | work, and no error is reported | fail, and the fault is found | fail for a reason that kraftlint cannot see |\n\
+    let mut table = "| release | worked, and no error is reported | failed, and the problem is found | failed for a reason that kraftlint cannot see |\n\
                      |---|---|---|---|\n"
         .to_owned();
     for (release, [works, found, unseen]) in &counts {

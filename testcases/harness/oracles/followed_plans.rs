@@ -150,7 +150,7 @@ fn page(complaints: &mut Complaints) {
     complaints.check(total >= FEWEST_APPROVED, || format!("only {total} recorded plans are approved"));
 
     let mut table = String::from(
-        "| earlier release | drawn | approved, and passed |\n\
+        "| release before the change | changes generated | plans approved, all of which passed |\n\
          |---|---|---|\n",
     );
     for (release, Counts { drawn, approved }) in &releases {

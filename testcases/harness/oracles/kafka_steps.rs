@@ -85,7 +85,7 @@ fn upgrade(c: &mut Complaints) {
             "--release-version 4.3",
         ],
     );
-    c.has(lines.lines().last().unwrap(), &["no way back", "dynamic"]);
+    c.has(lines.lines().last().unwrap(), &["cannot downgrade", "dynamic"]);
     check_followed(c, &lines, &recorded::cases("changes"), &["release-raised-and-finalized"]);
 
     c.has(&plan("3.8.1", "3.9.2"), &["upgrade --metadata 3.9"]);
@@ -116,7 +116,7 @@ spec: {{replicas: 3, roles: [broker, controller], storage: {{type: persistent-cl
 
     for lines in [plan("3.9.0", "4.0.0"), plan(held, "4.0.0"), plan(held, "4.0.0, metadataVersion: 4.0-IV3")]
     {
-        c.has(lines.lines().next().unwrap(), &["no way back"]);
+        c.has(lines.lines().next().unwrap(), &["cannot downgrade"]);
         c.lacks(&lines, &["kafka-features", "kafka-topics", "finalize"]);
     }
 
@@ -175,7 +175,7 @@ fn new_broker(c: &mut Complaints) {
     let grown = [three("4.3.1", STATIC), host(4, "broker", "4.3.1", STATIC)].concat();
     let lines = instructions("broker", three("4.3.1", STATIC), grown);
 
-    check_order(c, &lines, &["(id 4)", "moves no partition", "--execute"]);
+    check_order(c, &lines, &["(id 4)", "does not move partitions", "--execute"]);
     c.lacks(&lines, &["add-controller"]);
     check_followed(c, &lines, &recorded::cases("changes"), &["broker-replaced"]);
 }

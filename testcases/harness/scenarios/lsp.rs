@@ -334,7 +334,7 @@ fn renaming(c: &mut Complaints) {
     c.check(changed.get("host1/compose.yml").is_some_and(|t| t.contains("NODE_ID: 11\n")), || {
         format!("{changed:?}")
     });
-    for (id, why) in [(taken, "already has the id 2"), (other, "only the id of a node")] {
+    for (id, why) in [(taken, "already has the id 2"), (other, "only node ids")] {
         let message = talk.answers[&id]["error"]["message"].as_str().unwrap_or_default();
         c.check(message.contains(why), || format!("{}", talk.answers[&id]));
     }

@@ -105,7 +105,7 @@ fn replaced_value_is_edited(c: &mut Complaints) {
     let same = [("compose.yml", &*cluster()), ("Makefile", "demo:\n\tDATA=/tmp/demo DC up -d")];
     let ran = plan(&same, &[(".env", "DATA=/srv/kafka")], &[(".env", "DATA=/mnt/kafka")]);
     c.equal("exit code", &1, &ran.code);
-    c.has(&words(&ran.out), &["warning[KL952]", "although each known command sets another"]);
+    c.has(&words(&ran.out), &["warning[KL952]", "overrides this value"]);
 
     let ran = plan(&same, &[(".env", "DATA=/srv/kafka")], &[(".env", "DATA=/srv/kafka\nTHEME=dark")]);
     c.has(&ran.out, &["nothing to do"]);
@@ -128,7 +128,7 @@ fn known_start_stays(c: &mut Complaints) {
 
     let in_full = words(&run::run(folder.path(), &["--no-baseline"]).out);
     c.has(&in_full, &["error[KL310]"]);
-    c.lacks(&in_full, &["Leave it as it is"]);
+    c.lacks(&in_full, &["Leave it unchanged"]);
 
     let same = [("compose.yml", &*cluster()), ("deploy.sh", "ID3=3 DC up -d")];
     c.has(&plan(&same, &[(".env", "ID3=2")], &[(".env", "")]).out, &["nothing to do"]);
@@ -292,7 +292,7 @@ fn dropped_overlay(c: &mut Complaints) {
         &[("Makefile", &target("prod"))],
     );
     c.lacks(&ran.out, &["KL970"]);
-    c.has(&words(&ran.out), &["Another start uses the same container"]);
+    c.has(&words(&ran.out), &["Another `docker compose` command uses the same container"]);
 }
 
 fn overlay_leaves_list(c: &mut Complaints) {

@@ -20,7 +20,7 @@ const SET_ID: &str = r#"sed -i "s/^node.id=.*/node.id=$NODE/" /app/server.proper
 const PYTHON: &str = "#!/usr/bin/env python3\n";
 const WAIT: &str = "#!/bin/sh\n$TIMEOUT nc -z $1 $2\n";
 
-const FORMS: &str = "should form.";
+const FORMS: &str = "should form a cluster.";
 const DUPLICATE: &str = "error[KL101]";
 const NOT_CHECKED: &str = "kraftlint cannot tell whether";
 
@@ -88,7 +88,7 @@ fn values() -> Vec<Row> {
         (
             "a mount over what the build formats",
             image().step(SET_ID).formatted_by_build().mount("/disks/@:/srv"),
-            "one cluster id",
+            "the same cluster id",
         ),
         (
             "formatted with two ids",
@@ -177,9 +177,9 @@ fn ends() -> Vec<Row> {
         (
             "-daemon",
             image().step(SET_ID).replace("app/start.sh", "start.sh ", "start.sh -daemon "),
-            "ends at once",
+            "exits immediately",
         ),
-        ("in the background", image().step(SET_ID).arguments("&\nsleep 5"), "ends at once"),
+        ("in the background", image().step(SET_ID).arguments("&\nsleep 5"), "exits immediately"),
         ("in the background with wait", image().step(SET_ID).arguments("&\nwait"), FORMS),
         (
             "data deleted",
@@ -200,7 +200,7 @@ fn ends() -> Vec<Row> {
                 .file("app/boot.py", r#"run("kafka-server-start.sh")"#)
                 .replace("Dockerfile", "/app/start.sh", "/app/boot.py")
                 .file("app/server.properties", ""),
-            "seems to run a Kafka node",
+            "looks like a Kafka node",
         ),
     ]
 }

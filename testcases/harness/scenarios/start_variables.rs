@@ -105,7 +105,12 @@ const NAMED: &[(&str, &str, &str, &str)] = &[
         "the variables of /etc/shop.env (after/up.sh:1):",
     ),
     ("up.sh", "env $(cat /etc/shop.env) DC up -d", "", "the variables of /etc/shop.env (after/up.sh:1):"),
-    ("up.sh", "eval \"$(vault-vars)\"\nDC up -d", "", "the variables that the start loads (after/up.sh:1):"),
+    (
+        "up.sh",
+        "eval \"$(vault-vars)\"\nDC up -d",
+        "",
+        "the variables that your start command loads (after/up.sh:1):",
+    ),
     (
         "shop.service",
         "[Service]\nEnvironmentFile=-/etc/shop.env\nExecStart=/usr/bin/DC up",

@@ -213,7 +213,7 @@ fn quoted(c: &mut Complaints) {
     );
 
     let out = run::run(folder.path(), &["changes", "--format=markdown", "--before", "before", "after"]).out;
-    c.has(&out, &["needs review: kraftlint cannot judge this edit", "docker compose down -v"]);
+    c.has(&out, &["needs review: kraftlint cannot evaluate this change", "docker compose down -v"]);
     c.lacks(&out, &["sesame", "x7Kq2mPz9", "tiger"]);
 }
 

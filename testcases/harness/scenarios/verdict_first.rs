@@ -88,9 +88,12 @@ fn whether_it_forms(c: &mut Complaints) {
 
 fn broken(c: &mut Complaints) {
     let sound = lint(&compose(&[]));
-    c.has(&shown(&sound), &[") should form.\n", "If 1 of 3 controllers fails, the quorum still works"]);
+    c.has(
+        &shown(&sound),
+        &[") should form a cluster.\n", "If 1 of 3 controllers fails, the quorum still works"],
+    );
     for (change, verdict) in [
-        (("c1", "CLUSTER_ID", OTHER_ID), "will only partly form: c1 cannot join"),
+        (("c1", "CLUSTER_ID", OTHER_ID), "will only partly start: c1 cannot join"),
         (("b*", "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR", "13"), "should start, but will not be usable"),
     ] {
         let report = lint(&compose(&[change]));
@@ -183,5 +186,5 @@ fn one_count(c: &mut Complaints) {
 fn replaced(c: &mut Complaints) {
     let folder = case::copy_of("testcases/rules/KL505-invalid-value/replaced-for-strimzi");
     let shown = run::run(&folder, &["show"]).out;
-    c.has(&shown, &[" may fail to ", "--hints shows where and why (KL505)"]);
+    c.has(&shown, &[" may fail to ", "add --hints for details (KL505)"]);
 }

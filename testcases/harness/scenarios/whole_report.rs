@@ -57,7 +57,13 @@ fn worst_finding(c: &mut Complaints) {
     c.lacks(&out, &["only a warning"]);
 
     let out = check(&[("compose.yml", &single()), producer]);
-    c.has(&out, &["This is only a warning, because no other limit was raised", "Warnings fail the run."]);
+    c.has(
+        &out,
+        &[
+            "This is only a warning, because the files do not show that such large messages",
+            "Warnings fail the run.",
+        ],
+    );
     c.lacks(&out, &["lost data"]);
 }
 
@@ -70,7 +76,7 @@ fn rows(c: &mut Complaints) {
 
     let in_default =
         three().replacen("1@elm1:9093,2@elm2:9093,3@elm3:9093", "${VOTERS:-1@elm1:9093,2@elm2:9093}", 1);
-    c.has(&check(&[("compose.yml", &in_default)]), &["elm1 does not list voter 3"]);
+    c.has(&check(&[("compose.yml", &in_default)]), &["elm1 is missing voter 3"]);
     let in_spring = in_default.replace("${VOTERS:-", "$${elm-voters:");
     c.lacks(&check(&[("compose.yml", &in_spring)]), &["*@elm1"]);
 
@@ -316,7 +322,7 @@ fn harmless_starts(c: &mut Complaints) {
         "[ -f /etc/hosts ] && /etc/kafka/docker/run",
     ] {
         let out = check(&[("compose.yml", &with_command(guarded))]);
-        c.has(&out, &["should start if the test before the start script passes."]);
+        c.has(&out, &["should start if the condition that guards the start script is true."]);
     }
     let without_factor = with_command("unset KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR; /etc/kafka/docker/run");
     c.has(&check(&[("compose.yml", &without_factor)]), &["error[KL310]"]);

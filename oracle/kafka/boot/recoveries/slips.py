@@ -126,8 +126,8 @@ FIRST_SLIPS = [
     on_third("voters share an id/only controllers", NEW, with_controllers(), same_id(with_controllers()), "node.id=3"),
     twin_leads(OLD),
     twin_leads(NEW),
-    *twins("brokers share an id/one replica", NEW, with_brokers(), "no node in these files has 3"),
-    *twins("brokers share an id/two replicas", OLD, with_brokers(copies=2), "no node in these files has 3"),
+    *twins("brokers share an id/one replica", NEW, with_brokers(), "3 is unused in these files"),
+    *twins("brokers share an id/two replicas", OLD, with_brokers(copies=2), "3 is unused in these files"),
     *twins("dynamic voters share an id/one replica", NEW, founded()),
     Slip(
         "dynamic voters share an id/both join later",

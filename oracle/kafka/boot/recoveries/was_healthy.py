@@ -106,7 +106,7 @@ def rebuilt(release: str) -> list[Slip]:
 
 def copied_broker(release: str) -> list[Slip]:
     right, healthy = with_brokers(), formats(cluster(both=(1,), brokers=(2,)))
-    asks = "no node in these files has 3"
+    asks = "3 is unused in these files"
     slip = Slip("copied broker", release, same_id(right), asks, right, late=("kafka-c",), healthy=healthy)
     return [
         slip,

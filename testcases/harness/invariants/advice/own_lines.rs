@@ -15,7 +15,7 @@ pub(super) fn follow(
     files: &MemoryFiles,
     report: &Report,
 ) -> Option<MemoryFiles> {
-    if !finding.help.contains("Leave it as it is") {
+    if !finding.help.contains("Leave it unchanged") {
         return None;
     }
     let (lead, lines) = (paste.lead.as_str(), paste.lines.as_slice());
@@ -24,7 +24,7 @@ pub(super) fn follow(
 
     if let Some(new) = word_after(lead, "a new file, ") {
         files.insert(new, lines.join("\n") + "\n");
-        if lead.contains("and name it last") {
+        if lead.contains("and pass it last") {
             edit(&mut files, "Makefile", |old| {
                 old.replacen(" up", &format!(" -f compose.yml -f {new} up"), 1)
             });

@@ -130,7 +130,7 @@ impl<'d> Paste<'d> {
 
     /// `Publish "9092:29092" in place of "9092:9092"`
     fn moved_port(&self, node: &Node, model: &Model, sources: &Sources) -> Option<Edit> {
-        let (before, after) = self.lead.split_once("\" in place of \"")?;
+        let (before, after) = self.lead.split_once("\" instead of \"")?;
         let (new, old) = (before.rsplit('"').next()?, after.split('"').next()?);
         let mut places = model.process_of(node)?.instance.ports.iter().map(|port| port.text.place());
         let place = places.find(|place| sources.text(*place).contains(old))?;

@@ -144,7 +144,7 @@ fn spares_prod(way: Way, fault: Fault, c: &mut Complaints) {
 
     super::follow_all(&subject, &super::MORE_TO_DO, c);
     if fault.shared.is_some() || finding.fixes.is_empty() {
-        c.has(&finding.help, &["is also used for", "Leave it as it is"]);
+        c.has(&finding.help, &["is also used for", "Leave it unchanged"]);
         c.lacks(&finding.help, &["replace the setting", "Replace the setting"]);
     }
 }

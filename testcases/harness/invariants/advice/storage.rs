@@ -61,14 +61,16 @@ fn review_all(subjects: &[Subject], c: &mut Complaints) {
 fn is_complete(subject: &Subject, finding: &Diagnostic, after: &MemoryFiles, c: &mut Complaints) {
     let ((_, old_model), (report, new_model)) = (lint(subject, &subject.files), lint(subject, after));
     for next in report.diagnostics.iter().filter(|next| next.severity != Severity::Info) {
-        let is_announced = next.code == Code::KL306 && finding.help.contains("must belong to uid");
+        let is_announced = next.code == Code::KL306 && finding.help.contains("must be owned by uid");
         c.check(is_announced, || {
             format!("{}: next comes {}: {}", subject.name, next.code.id(), next.message)
         });
     }
 
     let has_started = !finding.help.starts_with("The container does not start.");
-    if has_started && !finding.help.contains("If the node has data") {
+    if has_started
+        && !["If the node has data", "If the node already has data"].iter().any(|w| finding.help.contains(w))
+    {
         let stays = old_model.nodes.iter().all(|old| keeps_data(old, &old_model, &new_model));
         c.check(stays, || format!("{}: the data stays behind: {}", subject.name, finding.help));
     }

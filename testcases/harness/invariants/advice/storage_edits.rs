@@ -84,7 +84,8 @@ fn with_group(manifest: &str, help: &str) -> Option<String> {
 
 /// Of the two ways that the help offers, this one changes the disk.
 fn with_named_volumes(compose: &str, help: &str) -> Option<String> {
-    let (_, command) = help.strip_suffix("or use a named volume.")?.split_once("mkdir -p ")?;
+    let (advice, _) = help.split_once("or use a named volume.")?;
+    let (_, command) = advice.split_once("mkdir -p ")?;
     let (folders, _) = command.split_once(" &&")?;
 
     let mut text = format!("{compose}\nvolumes:\n");

@@ -251,7 +251,7 @@ fn fixes(complaints: &mut Complaints) {
     );
     let quoted = commented.replace('\n', "\n> ");
     let ran = pipe(quoted.as_bytes(), &["--fix", "--unsafe-fixes"]);
-    complaints.check(ran.out == quoted && ran.err.contains("Left out the fix for KL006"), || ran.err);
+    complaints.check(ran.out == quoted && ran.err.contains("Skipped the fix for KL006"), || ran.err);
 }
 
 fn named(complaints: &mut Complaints) {
@@ -295,7 +295,7 @@ fn advice(complaints: &mut Complaints) {
     let unfilled = pipe(three_nodes(3).replace("k1:", "<IP>:").as_bytes(), &[]).err;
     complaints.has(
         &Vec::from_iter(unfilled.split_whitespace()).join(" "),
-        &["has the placeholder `<IP>`", fill_in],
+        &["contains the placeholder `<IP>`", fill_in],
     );
     complaints
         .has(&pipe(three_nodes(3).as_bytes(), &[]).err, &["should form", "the nodes have ids 1, 2 and 3"]);

@@ -98,7 +98,7 @@ fn copied_file(complaints: &mut Complaints) {
     let hosts = Hosts::with(&[(2, &sound(2), &sound(1)), (3, &sound(3), &sound(1))]);
     let ran = hosts.run(&[]);
     complaints.has(&ran.out, &["node.id=2", "INNER://mq2:7092", "node.id=3", "INNER://mq3:7092"]);
-    complaints.has(&ran.err, &["1 has a fix that may change behaviour"]);
+    complaints.has(&ran.err, &["1 unsafe fix is available"]);
     hosts.is_restored(&[], complaints);
 }
 
@@ -219,6 +219,6 @@ fn promise(complaints: &mut Complaints) {
     ]);
     let help = Vec::from_iter(hosts.run(&[]).out.split_whitespace()).join(" ");
     complaints.has(&help, &["This change alone is not enough. Before you deploy it, also correct KL"]);
-    complaints.has(&hosts.run(&FIX).err, &["Left out the fix for KL101"]);
+    complaints.has(&hosts.run(&FIX).err, &["Skipped the fix for KL101"]);
     hosts.has_no_fix(complaints);
 }

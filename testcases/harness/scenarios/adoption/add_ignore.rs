@@ -21,7 +21,7 @@ fn add_ignore(c: &mut Complaints) {
         + &fs::read_to_string(folder.join("host3/docker-compose.yml")).unwrap();
     let ran = run::run(&folder, &["--add-ignore=the old host"]);
     c.equal("exit code", &0, &ran.code);
-    c.check(ran.err.starts_with("Wrote comments that ignore 1 finding\n"), || ran.err.clone());
+    c.check(ran.err.starts_with("Added ignore comments for 1 finding\n"), || ran.err.clone());
     c.has(&ran.err, &["Findings not shown: 1 ignored by comments."]);
     let after = fs::read_to_string(folder.join("host2/docker-compose.yml")).unwrap()
         + &fs::read_to_string(folder.join("host3/docker-compose.yml")).unwrap();
@@ -30,7 +30,7 @@ fn add_ignore(c: &mut Complaints) {
         format!("{added:?}")
     });
     let ran = run::run(&folder, &["--add-ignore"]);
-    c.check(ran.err.starts_with("Wrote comments that ignore 0 findings\n"), || ran.err.clone());
+    c.check(ran.err.starts_with("Added ignore comments for 0 findings\n"), || ran.err.clone());
     refused(&run::run(&folder, &["--add-ignore=a\nb"]), "one line", c);
     refused(&run::run(&folder, &["--add-ignore", "--require-reason"]), "require a reason", c);
     refused(&run::run(&folder, &["--add-ignore", "--fix"]), "cannot be used with", c);
@@ -116,9 +116,10 @@ pub(super) fn in_case(case: &Case, c: &mut Complaints) {
     let before = run::run(&folder, &args);
     let with: Vec<&str> = args.iter().copied().chain(["--add-ignore=a reason"]).collect();
     let after = run::run(&folder, &with);
-    let said = after.err.lines().find_map(|l| {
-        l.strip_prefix("Wrote comments that ignore ")?.split(' ').next()?.parse::<usize>().ok()
-    });
+    let said = after
+        .err
+        .lines()
+        .find_map(|l| l.strip_prefix("Added ignore comments for ")?.split(' ').next()?.parse::<usize>().ok());
     c.equal("ignored, and so said", &Some(count(&before).saturating_sub(count(&after))), &said);
     c.check(suppressed(&after) >= said.unwrap_or(0) as u64, || {
         "findings are gone, but not ignored".to_owned()
@@ -130,7 +131,7 @@ pub(super) fn in_case(case: &Case, c: &mut Complaints) {
     let again = run::run(&folder, &args);
     c.equal("a run later", &new, &codes(&again));
     let third = run::run(&folder, &with);
-    c.has(&third.err, &["Wrote comments that ignore 0 findings"]);
+    c.has(&third.err, &["Added ignore comments for 0 findings"]);
 }
 
 fn require_reason(c: &mut Complaints) {

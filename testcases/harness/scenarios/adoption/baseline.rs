@@ -201,15 +201,16 @@ fn many(c: &mut Complaints) {
     c.equal("all of them", &250, &count(&[]));
     let full = run::run(&folder, &args).out;
     c.equal("shown", &200, &full.lines().filter(|l| l.starts_with("warning[KL012]")).count());
-    c.check(full.ends_with("50 more findings of KL012 stray-line; `--format concise` lists them all\n"), || {
-        full.lines().last().unwrap_or("").to_owned()
-    });
+    c.check(
+        full.ends_with("50 more findings of KL012 stray-line; `--format concise` lists them all\n"),
+        || full.lines().last().unwrap_or("").to_owned(),
+    );
     run::run(&folder, &[&["baseline", "create"], &args[..]].concat());
     fs::write(&path, format!("{text}another\n")).unwrap();
     for known in [["--baseline", "kraftlint-baseline.json"], ["--since", "HEAD"]] {
         c.equal(&format!("new, {}", known[0]), &1, &count(&known));
     }
     let ran = run::run(&folder, &[&args[..], &["--add-ignore=x"]].concat());
-    c.has(&ran.err, &["Wrote comments that ignore 251 findings"]);
+    c.has(&ran.err, &["Added ignore comments for 251 findings"]);
     c.equal("after --add-ignore", &0, &count(&[]));
 }

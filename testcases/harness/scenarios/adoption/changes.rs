@@ -75,7 +75,7 @@ fn no_change(c: &mut Complaints) {
     git(&folder, &["mv", "prod", "live"]);
     let ran = run::run(&folder, &["changes"]);
     c.equal("exit code", &0, &ran.code);
-    c.has(&ran.out, &["No change in 1 cluster with 4 nodes.", "Verdict: nothing to do"]);
+    c.has(&ran.out, &["No changes to 1 cluster with 4 nodes.", "Verdict: nothing to do"]);
 }
 
 fn unnamed_project(c: &mut Complaints) {
@@ -132,7 +132,7 @@ fn come_and_go(c: &mut Complaints) {
     c.equal("verdict", &json!("manual-steps"), &plan(&folder, &[])["verdict"]);
     c.equal("exit code", &1, &run::run(&folder, &["changes"]).code);
     fs::remove_dir_all(folder.join("prod")).unwrap();
-    c.has(&run::run(&folder, &["changes", "prod"]).out, &["no longer in the files"]);
+    c.has(&run::run(&folder, &["changes", "prod"]).out, &["removed from the files"]);
 }
 
 fn full_stop(c: &mut Complaints) {
@@ -154,10 +154,13 @@ fn accepted(c: &mut Complaints) {
     let (file, new) = (folder.join("prod/k1.properties"), || told(&folder, &["--since", "HEAD"]));
     edit(&file, "/var/lib/kafka", "/srv/kafka");
     c.equal("moved", &"KL952".to_owned(), &new());
-    refused(&run::run(&folder, &["--since", "HEAD", "--add-ignore"]), "say what you have done", c);
+    refused(&run::run(&folder, &["--since", "HEAD", "--add-ignore"]), "describe how you made it safe", c);
     run::run(&folder, &["--since", "HEAD", "--add-ignore=copied the files"]);
     c.equal("accepted", &String::new(), &new());
-    c.has(&run::run(&folder, &["changes"]).out, &["Accepted by a comment", "Verdict: rolling restart"]);
+    c.has(
+        &run::run(&folder, &["changes"]).out,
+        &["Accepted with an ignore comment", "Verdict: rolling restart"],
+    );
     commit(&folder);
     c.equal("a later run", &String::new(), &(new() + &told(&folder, &["--select", "KL9"])));
     edit(&file, "/srv/kafka", "/data/kafka");

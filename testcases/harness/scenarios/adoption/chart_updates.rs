@@ -49,7 +49,7 @@ fn annotations(c: &mut Complaints) {
 
 fn same_settings(c: &mut Complaints) {
     let values = "overrideConfiguration: {num.io.threads: 8}";
-    c.has(&plan("same", "", values), &["Kafka gets the same settings", "Verdict: rolling restart"]);
+    c.has(&plan("same", "", values), &["Kafka's settings do not change", "Verdict: rolling restart"]);
     c.has(&plan("same", values, &format!("controller: {{{values}}}")), &["Verdict: nothing to do"]);
 }
 

@@ -170,7 +170,7 @@ fn printed_once(c: &mut Complaints) {
     let concise = run::run(&folder, &["changes", "--brief", "--format", "concise"]);
     for out in [&changes.out, &concise.out] {
         c.equal("KL101 is only named", &1, &out.matches("KL101").count());
-        c.has(out, &["For the details, run", "kraftlint check --"]);
+        c.has(out, &["For details, run", "kraftlint check --"]);
     }
     c.has(&run::run(&folder, &["changes"]).out, &["error[KL101]"]);
 }
@@ -220,7 +220,7 @@ fn risk_to_data(c: &mut Complaints) {
     edit(&folder.join("compose.yml"), "3.9.0", "3.9.1");
     c.has(
         &run_hook(&folder, CHANGES).out,
-        &["clients are down", "No persistent disk has the data", "To see the steps"],
+        &["the cluster is unavailable", "is not on a persistent disk", "To see the steps"],
     );
 }
 
@@ -304,13 +304,17 @@ fn submodule(c: &mut Complaints) {
 
 fn guide(c: &mut Complaints) {
     let text = text_of_guide();
-    let block = text.split("```").nth(1).unwrap().strip_prefix("yaml").unwrap();
-    c.has(block, &["repo: local", "pre-merge-commit"]);
+    let first = text.split("```").nth(1).unwrap().strip_prefix("yaml").unwrap();
+    let complete = text.split("```").filter_map(|block| block.strip_prefix("yaml")).nth(1).unwrap();
 
-    let config: Value = serde_yaml::from_str(block).unwrap();
-    for hook in [CHECK, CHANGES] {
-        for key in ["id", "entry", "verbose", "always_run", "pass_filenames"] {
-            c.equal(key, &published(hook)[key], &config["repos"][0]["hooks"][hook][key]);
+    for (block, hooks) in [(first, &[CHECK][..]), (complete, &[CHECK, CHANGES])] {
+        c.has(block, &["repo: local", "pre-merge-commit"]);
+
+        let config: Value = serde_yaml::from_str(block).unwrap();
+        for &hook in hooks {
+            for key in ["id", "entry", "verbose", "always_run", "pass_filenames"] {
+                c.equal(key, &published(hook)[key], &config["repos"][0]["hooks"][hook][key]);
+            }
         }
     }
 }

@@ -409,7 +409,7 @@ fn extend_changes(c: &mut Complaints) {
     for (file, why) in [
         ("gone.toml", "kraftlint.toml:1: cannot extend gone.toml: it does not exist"),
         ("b/host1/compose.yml", "it is not a .toml file"),
-        ("a/kraftlint.toml", "it leads back to this file"),
+        ("a/kraftlint.toml", "it extends this file in turn"),
     ] {
         write(&folder, "kraftlint.toml", format!("extend = '{file}'"));
         refused(&run::run(&folder, &["a"]), why, c);
@@ -424,11 +424,11 @@ fn init_extends(c: &mut Complaints) {
     c.equal("the findings", &before, &told(&folder, &["a"]));
 
     write(&folder, "b/kraftlint.toml", "");
-    let replaces = "b/kraftlint.toml: settings, in place of those in kraftlint.toml";
+    let replaces = "b/kraftlint.toml: settings, replacing those in kraftlint.toml";
     let shown = run::run(&folder, &["--show-files"]).err;
     c.has(
         &shown,
-        &["kraftlint.toml: settings\n", "a/kraftlint.toml: settings, on top of kraftlint.toml", replaces],
+        &["kraftlint.toml: settings\n", "a/kraftlint.toml: settings, extending kraftlint.toml", replaces],
     );
     c.has(&run::run(&folder, &["--show-files", "b"]).err, &[replaces]);
 }

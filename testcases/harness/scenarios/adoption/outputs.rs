@@ -74,10 +74,10 @@ fn completions(c: &mut Complaints) {
 fn why_nothing(c: &mut Complaints) {
     let folder = empty("why-nothing");
     let said = || run::run(&folder, &[""; 0]).err;
-    c.check(said().contains("no file there has the name of a compose file"), said);
+    c.check(said().contains("there are no compose files"), said);
     fs::write(folder.join("compose.yml"), "services:\n  web:\n    image: nginx\n").unwrap();
-    c.check(said().contains("compose.yml was looked at"), said);
+    c.check(said().contains("compose.yml was examined"), said);
     fs::write(folder.join("log4j.properties"), "log4j.rootLogger=INFO\n").unwrap();
-    c.check(said().contains("2 files were looked at"), said);
+    c.check(said().contains("2 files were examined"), said);
     c.equal("lines", &1, &said().lines().count());
 }

@@ -98,7 +98,7 @@ fn in_plan(c: &mut Complaints) {
     commit(&folder);
 
     for (file, old, new, expected) in [
-        ("broker/Dockerfile", "=3", "=4", "first build it"),
+        ("broker/Dockerfile", "=3", "=4", "first build the image"),
         ("compose.yml", "mq:2", "mq:3", "\"certain\":false"),
         ("build.sh", "EXTRA=a", "EXTRA=b", "\"certain\":false"),
     ] {
@@ -125,5 +125,5 @@ fn in_plan_for_pod(c: &mut Complaints) {
 
     edit(&folder.join("pod.yaml"), "mq:2", "mq:3");
     let plan = run::run(&folder, &["changes", "--since", "HEAD", "--format", "json"]).out;
-    c.check(plan.contains("\"certain\":false") && plan.contains("first build it"), || plan.clone());
+    c.check(plan.contains("\"certain\":false") && plan.contains("first build the image"), || plan.clone());
 }

@@ -15,7 +15,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
 ];
 
 const CASE: &str = "KL974-restart-erases-data/script-in-image-removes-data";
-const UNCERTAIN: [&str; 1] = ["no rule checks what this change to"];
+const UNCERTAIN: [&str; 1] = ["kraftlint cannot evaluate the change to"];
 
 fn image(test: &'static str) -> Files {
     let folder = case::root().join("testcases/rules").join(CASE).join("before");

@@ -104,7 +104,7 @@ fn uncertain(c: &mut Complaints) {
     edit_hosts(&folder, &[1, 2, 3], "apache/kafka", "acme/kafka");
     commit(&folder);
     edit_hosts(&folder, &[1, 2, 3], "3.9.0", "3.8.0");
-    c.has(&strict(&folder).out, &["the tag of an image changes", "needs review"]);
+    c.has(&strict(&folder).out, &["an image tag changes", "needs review"]);
 }
 
 fn init(c: &mut Complaints) {

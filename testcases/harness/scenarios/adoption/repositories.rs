@@ -100,7 +100,10 @@ fn staged(c: &mut Complaints) {
 
     run::write(&folder, "bus/compose.yml", stack());
     fs::remove_file(folder.join("bus/compose.override.yml")).unwrap();
-    c.has(&plan(&folder, &[]), &[NOTHING, "bus/compose.override.yml and bus/compose.yml: what is staged"]);
+    c.has(
+        &plan(&folder, &[]),
+        &[NOTHING, "bus/compose.override.yml and bus/compose.yml: the staged version differs"],
+    );
 }
 
 fn not_in_git(c: &mut Complaints) {
@@ -170,7 +173,7 @@ fn moved_apart(c: &mut Complaints) {
     commit(&folder);
     git(&folder, &["mv", "bus", "deploy"]);
     git(&folder, &["mv", "leaves", "left"]);
-    c.has(&plan(&folder, &["deploy"]), &["No change in 2 clusters", NOTHING]);
+    c.has(&plan(&folder, &["deploy"]), &["No changes to 2 clusters", NOTHING]);
     unchanged(&plan(&folder, &["deploy/bus"]), c);
 
     lower_retention(&folder.join("deploy/bus"));
@@ -234,5 +237,5 @@ fn absent_submodule(c: &mut Complaints) {
     c.has(&plan(&folder, &["--allow-empty", "--since", "HEAD~1"]), &[UNCERTAIN, "platform: the submodule"]);
 
     git(&folder, &["rm", "--quiet", "platform"]);
-    c.has(&plan(&folder, &[]), &["no longer in the files"]);
+    c.has(&plan(&folder, &[]), &["removed from the files"]);
 }

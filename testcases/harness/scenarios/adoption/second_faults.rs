@@ -56,7 +56,7 @@ fn comment(c: &mut Complaints) {
 
     edit(&folder.join("host1/compose.yml"), "10.1.0.1:9093", "oak.example.org:9093");
     let out = run::run(&folder, &["--format=concise"]).out;
-    c.has(&out, &["error[KL116] host2/kafka does not list voter 3"]);
+    c.has(&out, &["error[KL116] host2/kafka is missing voter 3"]);
     c.lacks(&out, &["warning[KL116]"]);
 }
 

@@ -181,7 +181,7 @@ fn init(c: &mut Complaints) {
     c.check(ran.code == 0 || ran.code == 1, || format!("{}\n{on}", ran.err));
     let image = &json(&ran).0["clusters"][0]["nodes"][0]["image"];
     c.equal("the image is known now", &Some("apache"), &image.as_str());
-    refused(&run::run(&folder, &["init"]), "exists already", c);
+    refused(&run::run(&folder, &["init"]), "already exists", c);
     c.equal("the file", &on, &fs::read_to_string(&path).unwrap());
     let nothing = empty("init-nothing");
     c.equal("exit code where nothing is", &0, &run::run(&nothing, &["init"]).code);

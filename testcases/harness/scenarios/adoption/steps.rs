@@ -99,7 +99,7 @@ fn missing_voters(c: &mut Complaints) {
     let folder = sides("missing-voters", "compose.yml", &project(3), &longer);
     let cluster = &plan(&folder, &[&SIDES[..], &["--select", "KL95"]].concat())["clusters"][0];
     c.has(&outline(cluster), &["manual-steps: ."]);
-    c.has(&cluster["notes"].to_string(), &["no majority at the step for c3"]);
+    c.has(&cluster["notes"].to_string(), &["lose its majority during the step for c3"]);
     c.equal(
         "exit code",
         &1,
@@ -126,7 +126,7 @@ fn order_that_holds(c: &mut Complaints) {
 fn renamed_voters(c: &mut Complaints) {
     let renamed = cluster("renamed", &project(3), &project(3).replace("@c", "@q").replace("\n  c", "\n  q"));
     c.has(&outline(&renamed), &["stop-all:"]);
-    c.has(&renamed["diagnostics"].to_string(), &["KL961", "nothing answers to the name"]);
+    c.has(&renamed["diagnostics"].to_string(), &["KL961", "does not resolve"]);
 }
 
 fn outages(c: &mut Complaints) {
@@ -202,7 +202,7 @@ fn switched_off(c: &mut Complaints) {
         let folder = sides("switched-off", "compose.yml", &project(1), after);
         run::run(&folder, &[&["changes", "--select", "KL1,KL2", option], &SIDES[..]].concat())
     };
-    c.has(&changes(&project(3), "--hints").out, &["needs review", "switched off: KL956"]);
+    c.has(&changes(&project(3), "--hints").out, &["needs review", "disabled rules: KL956"]);
     c.equal("with --strict", &1, &changes(&project(3), "--strict").code);
     c.equal("they have nothing to say", &0, &changes(&tuned(&project(1)), "--strict").code);
 }

@@ -14,7 +14,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("understanding: another project has another network", project),
 ];
 
-const UNCERTAIN: [&str; 2] = ["no rule checks what this change to", "needs review"];
+const UNCERTAIN: [&str; 2] = ["kraftlint cannot evaluate the change to", "needs review"];
 
 fn compose(test: &'static str) -> Files {
     Files::of_case(test, "KL961-listener-breaks-rolling-restart/other-network", "compose.yml")

@@ -189,8 +189,16 @@ fn more_than_disks(c: &mut Complaints) {
 fn only_voter(c: &mut Complaints) {
     let plan = cluster("only-voter", &project(1), &with_other_volumes(project(1), &[1]));
     c.has(&outline(&plan), &["stop-all: stop b11 b12 b13"]);
-    let parts =
-        ["--entrypoint ls c1", "stop nothing", "KL952", " stop b11", " stop c1", "c1.old", "c1.new", START];
+    let parts = [
+        "--entrypoint ls c1",
+        "do not stop anything",
+        "KL952",
+        " stop b11",
+        " stop c1",
+        "c1.old",
+        "c1.new",
+        START,
+    ];
     has_in_order(c, &plan["instructions"].to_string(), &parts);
 }
 
@@ -221,7 +229,7 @@ fn broker_without_disk(c: &mut Complaints) {
         project(3).replace("    volumes: [data13:/var/lib/kafka/data]", "    tmpfs: [/var/lib/kafka/data]");
     let stopped = cluster("erased-by-stop", &before, &with_other_volumes(before.clone(), &[1, 2]));
     c.has(&outline(&stopped), &["manual-steps: ."]);
-    c.has(&stopped["diagnostics"].to_string(), &["KL974", "needs a stop of all nodes"]);
+    c.has(&stopped["diagnostics"].to_string(), &["KL974", "requires stopping all nodes"]);
 
     let refused = before.replace("PLAINTEXT://b13:9092", "PLAINTEXT://b13:port");
     let repaired = cluster("never-deployed", &refused, &with_other_volumes(before.clone(), &[1, 2]));
@@ -246,7 +254,11 @@ fn other_claims(c: &mut Complaints) {
     let line = "            - {name: KAFKA_LOG_DIRS, value: /var/lib/kafka/data/logs}";
     let moved = format!("            # kraftlint: ignore[KL952] undo\n{}", line.replace("logs", "first"));
     let plan = instructions("other-claims.yml", &before, &before.replace(line, &moved));
-    has_in_order(c, &plan, &["Look into", "stop nothing", "--replicas=0", "back up", "scale them back up"]);
+    has_in_order(
+        c,
+        &plan,
+        &["Inspect the new", "do not stop anything", "--replicas=0", "back up", "scale them back up"],
+    );
 }
 
 fn broken_before(c: &mut Complaints) {

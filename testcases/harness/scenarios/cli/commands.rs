@@ -134,7 +134,7 @@ fn example(c: &mut Complaints) {
     };
     c.equal("files", &names(&source), &names(&folder.join("three-hosts")));
     fs::write(folder.join("three-hosts/host1/compose.yml"), "mine").unwrap();
-    refused(&run::run(&folder, &["example"]), "three-hosts exists already", c);
+    refused(&run::run(&folder, &["example"]), "three-hosts already exists", c);
     c.equal(
         "my file",
         &"mine",

@@ -70,7 +70,7 @@ fn bad_values(c: &mut Complaints) {
     let folder = cluster("bad-values", "KL101");
     for (args, why) in [
         (&["--kafka-version", "2.8"][..], "2.8"),
-        (&["--kafka-version", "x"], "names no Kafka release"),
+        (&["--kafka-version", "x"], "is not a Kafka release"),
         (&["--select", "KL9999"], "KL9999"),
         (&["--ignore", "duplicate-nod-id"], "duplicate-node-id"),
         (&["--fail-on", "fatal"], "fatal"),

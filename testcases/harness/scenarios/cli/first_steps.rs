@@ -20,7 +20,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
 
 fn playbook(c: &mut Complaints) {
     let ran = run::run(&copy("playbook-as-path", "examples/ansible"), &["site.yml"]);
-    c.has(&ran.err, &["give the folder"]);
+    c.has(&ran.err, &["pass the folder"]);
     c.lacks(&ran.err, &["Compose"]);
 }
 
@@ -40,9 +40,9 @@ fn summary(c: &mut Complaints) {
     let ran = run::run(&copy("summary-of-two", "examples/ansible"), &["--format", "concise"]);
     let expected = "1 error -- 8 files, 2 clusters, 6 nodes: inventories/production, \
                     inventories/staging\n\
-                    inventories/production (3 nodes, Kafka 4.1.0) will only partly form: either kafka2 or kafka3 cannot join, \
+                    inventories/production (3 nodes, Kafka 4.1.0) will only partly start: either kafka2 or kafka3 cannot join, \
                     and may crash the others.\n\
-                    inventories/staging (3 nodes, Kafka 4.1.0) should form.\n";
+                    inventories/staging (3 nodes, Kafka 4.1.0) should form a cluster.\n";
     c.equal("summary", &expected, &ran.err.as_str());
 }
 

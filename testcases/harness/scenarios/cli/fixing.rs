@@ -17,6 +17,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("fixes say what they change", changed_values),
     ("fixes that endanger data are left out", left_out),
     ("fixes are reviewed as a change", reviewed),
+    ("a preview warns, and leaves the steps to another command", short_preview),
     ("no setting hides the review of fixes", always_reviewed),
     ("the review of fixes has the data that a restart erases", erased_data),
     ("fixes that cure nothing are not written", no_cure),
@@ -170,7 +171,7 @@ fn identities(c: &mut Complaints) {
         (
             [(1, &[1, 2], old), (2, &[1, 2], old), (4, one, old)],
             false,
-            "Unsafe: write 1@k1:9093,2@k2:9093 in controller.quorum.voters of k4",
+            "Unsafe: use 1@k1:9093,2@k2:9093 in controller.quorum.voters of k4",
         ),
         ([(1, one, old), (4, one, new), (5, one, new)], false, ""),
         ([(1, one, old), (4, one, new), (5, one, new)], true, "Unsafe: use the cluster id old everywhere"),
@@ -247,6 +248,20 @@ fn reviewed(c: &mut Complaints) {
             c.lacks(&ran.out, &["KL962"]);
         }
     }
+}
+
+fn short_preview(c: &mut Complaints) {
+    let folder = empty("fix-short-preview");
+    run::run(&folder, &["example"]);
+
+    let preview = run::run(&folder, &["--diff", "--unsafe-fixes", "three-hosts"]).err;
+    let review = preview.split_once("If the cluster is already deployed").map_or("", |(_, review)| review);
+    c.equal("lines of the warning", &3, &review.lines().count());
+    c.has(review, &["warning[KL975]", "run `kraftlint explain KL975`"]);
+    c.has(&run::run(&folder, &["explain", "KL975"]).out, &["One node starts empty", "DIR.backup"]);
+
+    let fixed = run::run(&folder, &["--fix", "--unsafe-fixes", "three-hosts"]).err;
+    c.has(&fixed, &["warning[KL975]", "meta.properties", "kafka-backup"]);
 }
 
 fn always_reviewed(c: &mut Complaints) {
@@ -351,7 +366,10 @@ fn earlier_ids(c: &mut Complaints) {
 
     write("after", ["new", "new", "old"]);
     c.equal("a mistake of the majority", &"", &diff().out.as_str());
-    c.lacks(&since(&["--format", "json"]).out, &["use the cluster id new", "every node the id new"]);
+    c.lacks(
+        &since(&["--format", "json"]).out,
+        &["use the cluster id new", "the cluster id new on every node"],
+    );
 
     write("after", ["old", "old", "new"]);
     let fixed = since(&["--fix", "--unsafe-fixes"]);

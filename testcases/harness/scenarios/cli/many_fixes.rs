@@ -39,7 +39,7 @@ fn is_fixed(folder: &Path, at: usize) -> bool {
 fn more_than_may_be_open(c: &mut Complaints) {
     let folder = clusters("many-fixes", 24, "\n");
     let output = run::limited(&folder, "-n 14", &["--fix", "--unsafe-fixes"]).output().unwrap();
-    c.equal("left out", &8, &String::from_utf8_lossy(&output.stderr).matches("Left out the fix").count());
+    c.equal("left out", &8, &String::from_utf8_lossy(&output.stderr).matches("Skipped the fix").count());
     for at in 1..=24 {
         c.equal(&format!("site{at}"), &(at % 3 != 0), &is_fixed(&folder, at));
     }

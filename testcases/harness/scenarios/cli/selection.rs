@@ -167,7 +167,7 @@ fn broken_settings_file(c: &mut Complaints) {
     for (text, why) in [
         ("ignore = ['KL101'\n", "kraftlint.toml:"),
         ("\nignor = ['KL101']\n", "kraftlint.toml:2: "),
-        ("kafka-version = '2.8'\n", "names no Kafka release"),
+        ("kafka-version = '2.8'\n", "is not a Kafka release"),
     ] {
         fs::write(folder.join("kraftlint.toml"), text).unwrap();
         refused(&run::run(&folder, &[""; 0]), why, c);

@@ -88,7 +88,7 @@ fn show_connections(c: &mut Complaints) {
                    EVENTS: kafka:9092\n";
     fs::write(folder.join("compose.yml"), compose).unwrap();
     let ran = run::run(&folder, &["show"]);
-    let line = "connects to kafka:9092, listener PLAINTEXT of kafka (PLAINTEXT), then to localhost:9092";
+    let line = "connects to kafka:9092, reaches listener PLAINTEXT of kafka (PLAINTEXT), then to the advertised localhost:9092";
     c.has(&ran.out, &[line]);
     let shown = json(&run::run(&folder, &["show", "--format", "json"]));
     let connection = &shown.0["clusters"][0]["clients"][0]["connections"][0];

@@ -93,6 +93,6 @@ fn in_files(c: &mut Complaints) {
 fn of_unknown_series(c: &mut Complaints) {
     let folder = empty("unknown-patch-series");
     for version in ["4.99.1", "4.1.x", "4.1.9.1"] {
-        refused(&run::run(&folder, &["--kafka-version", version]), "names no Kafka release", c);
+        refused(&run::run(&folder, &["--kafka-version", version]), "is not a Kafka release", c);
     }
 }

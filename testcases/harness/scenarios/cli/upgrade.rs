@@ -41,7 +41,7 @@ fn upgrade(c: &mut Complaints) {
         &ran.out,
         &[
             "Upgrade to Kafka 4.2\n  server from 3.9\n",
-            "Would be refused (1)\n  KL505  server.properties:8:19\n",
+            "Would be rejected (1)\n  KL505  server.properties:8:19\n",
             "Would no longer be read (1)\n  KL502  server.properties:11:1\n",
             "Would be deprecated (1)\n  KL503  server.properties:10:1\n",
             "  log.message.timestamp.after.max.ms\n    3600000 (1 h), was 9223372036854775807 (no limit)\n",
@@ -99,10 +99,10 @@ fn upgrade_json(c: &mut Complaints) {
 fn no_upgrade(c: &mut Complaints) {
     let folder = old_node("no-upgrade");
     for (to, from, why) in [
-        ("9.9", "3.9", "`9.9` names no Kafka release"),
-        ("6.2", "3.9", "`6.2` names no Kafka release"),
-        ("4.1..3.9", "3.9", "upside down, write 3.9..4.1"),
-        ("4.0", "4.1..4.0", "upside down, write 4.0..4.1"),
+        ("9.9", "3.9", "`9.9` is not a Kafka release"),
+        ("6.2", "3.9", "`6.2` is not a Kafka release"),
+        ("4.1..3.9", "3.9", "in the wrong order; write 3.9..4.1"),
+        ("4.0", "4.1..4.0", "in the wrong order; write 4.0..4.1"),
         ("3.8", "3.9", "older than what runs here (3.9)"),
     ] {
         refused(&run::run(&folder, &["upgrade", "--to", to, "--kafka-version", from]), why, c);
@@ -124,7 +124,7 @@ fn with_data(c: &mut Complaints) {
         (&stored, "--to 8.0", 0, "Upgrade to Kafka 4.0"),
         (&stored, "--to latest", 0, &to_newest),
         (&stored, "--to 4.1 --kafka-version 3.1", 1, "upgrade to 3.9 first"),
-        (zookeeper, "--to 4.1", 1, "has data, migrate it"),
+        (zookeeper, "--to 4.1", 1, "without a migration, it loses all topics"),
     ] {
         let text = format!(
             "services:\n  k:\n    image: confluentinc/cp-kafka:7.6.1\n    volumes: ['data:/var/lib/kafka/data']\n    \

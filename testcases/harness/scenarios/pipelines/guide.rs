@@ -12,6 +12,7 @@ use crate::harness::support::run::{self, Ran};
 use crate::harness::support::{Complaints, Test, case};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
+    ("the guide's minimal job", minimal_job),
     ("the guide's workflow for GitHub", |c| on_github("workflow", &workflow(COMMIT), c)),
     ("the guide's workflow with the action", |c| on_github("action", &workflow_with_action(), c)),
     ("the guide's workflow for GitHub builds a new revision", new_revision_on_github),
@@ -74,6 +75,13 @@ fn start_on_github(runner: &Runner, workflow: &Value, event: &Event) -> Job {
     let mut job = Job::start(runner, event);
     job.run_workflow(runner, workflow);
     job
+}
+
+fn minimal_job(c: &mut Complaints) {
+    let runner = repository("minimal");
+    let job = start_on_github(&runner, &printed("A minimal job", COMMIT), &Event::PUSH);
+    c.equal("exit code", &1, &job.code);
+    c.has(&job.log, &["title=KL130", "file=deploy/kafka/host3/compose.yml,"]);
 }
 
 fn on_github(name: &str, workflow: &Value, c: &mut Complaints) {

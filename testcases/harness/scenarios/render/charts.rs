@@ -94,9 +94,9 @@ pub(super) fn capabilities(c: &mut Complaints) {
         strict(&folder)
     };
     c.has(&behind(".Capabilities.APIVersions.Has \"kafka.strimzi.io/v1/Kafka\""), &["3 nodes"]);
-    c.has(&behind(".Capabilities.APIVersions.Has \"example.org/v1\""), &["asks the cluster"]);
-    c.has(&behind("lookup \"v1\" \"Namespace\" \"\" \"streams\""), &["asks the cluster"]);
-    c.lacks(&behind("and .Values.enabled .Capabilities.KubeVersion"), &["asks the cluster"]);
+    c.has(&behind(".Capabilities.APIVersions.Has \"example.org/v1\""), &["queries the Kubernetes cluster"]);
+    c.has(&behind("lookup \"v1\" \"Namespace\" \"\" \"streams\""), &["queries the Kubernetes cluster"]);
+    c.lacks(&behind("and .Values.enabled .Capabilities.KubeVersion"), &["queries the Kubernetes cluster"]);
 }
 
 const FLUX: &str = "apiVersion: helm.toolkit.fluxcd.io/v2

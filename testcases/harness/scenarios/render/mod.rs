@@ -366,7 +366,7 @@ fn endless_dependencies(c: &mut Complaints) {
         );
         output(&folder, &["--strict", "--format", "concise"])
     };
-    c.has(&depend("Chart.yaml", "kafka", "."), &["lead back to it in a circle"]);
+    c.has(&depend("Chart.yaml", "kafka", "."), &["are circular"]);
 
     // Each of these includes the next one twenty times.
     run::write(&folder, "c/README.md", " ".repeat(1 << 20));

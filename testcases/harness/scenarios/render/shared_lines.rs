@@ -149,7 +149,7 @@ pub(super) fn both_overlays(c: &mut Complaints) {
     c.equal(
         "verdicts",
         &2,
-        &output(&folder, &["show"]).matches(": Kubernetes or the operator refuses it").count(),
+        &output(&folder, &["show"]).matches(": Kubernetes or the operator rejects it").count(),
     );
 }
 

@@ -36,6 +36,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     }
     trials.push(trial("summaries::it says why the run fails", exit_codes));
     trials.push(trial("summaries::every format has the same rows", formats));
+    trials.push(trial("summaries::the note names the example of a missing .env", env_example));
     trials.extend(once::trials(subjects));
     trials.extend(names::trials());
     trials.extend(reasons::trials());
@@ -104,6 +105,22 @@ fn exit_codes(c: &mut Complaints) {
     c.lacks(&ran.err, &[WARNINGS]);
 }
 
+fn env_example(c: &mut Complaints) {
+    const EXAMPLE: &str = "ID=2\n";
+    let folder = on_disk(scenes::edited(scenes::hosts(3), &[(2, "ID: 2", "ID: ${ID}")]));
+    let said = |args: &[&str]| Vec::from_iter(run::run(folder.path(), args).err.split_whitespace()).join(" ");
+
+    run::write(folder.path(), "vm2/.env.example", "OTHER=2\nID=\n");
+    c.lacks(&said(&["."]), &[".env.example"]);
+
+    run::write(folder.path(), "vm2/.env.example", EXAMPLE);
+    c.has(&said(&["."]), &["Copy vm2/.env.example to vm2/.env, or pass `--env-file vm2/.env.example`."]);
+    c.has(&said(&["--env-file", "vm2/.env.example"]), &["should form a cluster."]);
+
+    run::write(folder.path(), "vm2/.env", EXAMPLE);
+    c.has(&said(&["."]), &["should form a cluster."]);
+}
+
 fn formats(c: &mut Complaints) {
     let (report, options) =
         (lint(&scenes::unknown_cluster_id()), Options { width: 200, ..Options::default() });
@@ -112,11 +129,11 @@ fn formats(c: &mut Complaints) {
         c.has(
             text,
             &[
-                "should form if all nodes were formatted with one cluster id",
+                "should form a cluster if all nodes are formatted with the same cluster id",
                 "vm1 has 1, vm2 has 2, vm3 has 3",
             ],
         );
-        c.has(text, &["all brokers accept 1 MiB; no client limit was found"]);
+        c.has(text, &["all brokers accept up to 1 MiB; no producer limit was found"]);
     }
     c.has(&run::render(&report, Format::Json), &[r#""check":"message-sizes","status":"holds""#]);
 }

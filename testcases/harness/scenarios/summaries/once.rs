@@ -62,7 +62,8 @@ fn output_file(c: &mut Complaints) {
 }
 
 fn repeated_problem(c: &mut Complaints) {
-    let lines = "num.io.threads=8 # disks\nnum.partitions=3 # topics\nlog.retention.hours=1 # short\nlog.dirs";
+    let lines =
+        "num.io.threads=8 # disks\nnum.partitions=3 # topics\nlog.retention.hours=1 # short\nlog.dirs";
     let folder = on_disk(scenes::edited(scenes::servers(), &[(1, "log.dirs", lines)]));
     let ran = run::run(folder.path(), &["."]);
     c.equal("findings for people", &1, &ran.out.matches("[KL006]").count());

@@ -65,7 +65,10 @@ fn too_few_brokers(c: &mut Complaints) {
     let text = said(&[("server.properties", node)], &[]);
     c.has(
         &text,
-        &["WARN server.properties", "should start, but consumer groups hang without more brokers (KL310)."],
+        &[
+            "WARN server.properties",
+            "should start, but consumer groups hang because there are too few brokers (KL310).",
+        ],
     );
     c.lacks(&text, &["FAIL"]);
 }
@@ -74,7 +77,10 @@ fn private_image(c: &mut Complaints) {
     let private =
         compose(&[]).replace("apache/kafka", "hub.example.com/kafka").replace("KAFKA_", "KAFKA_CFG_");
     let private = private.replace("CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID");
-    c.has(&said(&[("compose.yml", &private)], &[]), &["should form if the image works like Bitnami's"]);
+    c.has(
+        &said(&[("compose.yml", &private)], &[]),
+        &["should form a cluster if the image works like Bitnami's"],
+    );
 
     let without_voters = private.replace("CONTROLLER_QUORUM_VOTERS", "BROKER_RACK");
     c.has(&said(&[("compose.yml", &without_voters)], &[]), &["cannot tell whether"]);
@@ -107,7 +113,7 @@ fn twins(c: &mut Complaints) {
     let (healthy, broken) = (compose(&[("fir", 4)]), compose(&[("fir", 4), ("yew", 4)]));
 
     let plain = said(&[("compose.yml", &broken)], &[]);
-    c.has(&plain, &["a restart can empty its topics: first read `kraftlint explain KL101`."]);
+    c.has(&plain, &["restarting a node can lose data: first read `kraftlint explain KL101`."]);
     c.lacks(&plain, &[STOP]);
 
     let plan =
@@ -134,7 +140,10 @@ fn copied_fault(c: &mut Complaints) {
     write(&[("fir", 4)]);
 
     let options = "--no-baseline --select KL501 --fix --unsafe-fixes";
-    c.has(&in_one_line(&run::run(folder.path(), &["."])), &["The baseline hides the same fault on", options]);
+    c.has(
+        &in_one_line(&run::run(folder.path(), &["."])),
+        &["The baseline hides the same problem on", options],
+    );
     run::run(folder.path(), &Vec::from_iter(options.split(' ')));
     c.lacks(&in_one_line(&run::run(folder.path(), &["--no-baseline"])), &["KL501", "KL314"]);
 }

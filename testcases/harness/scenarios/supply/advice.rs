@@ -40,21 +40,21 @@ const NO_PROMISE: [&str; 17] = [
     // No file has the answer, so they ask for a look at the running cluster.
     "Make sure that",
     "Format every node with the same id",
-    "Find the value that is really used",
+    "Find out which value is used",
     "Add --hints to see all findings",
     // They are about a saved state, which proves nothing.
-    "Add the limit of the cluster to the files",
+    "Add the running cluster's limit to the files",
     "Apply the files, and save the state again",
     // They accept a gap, or are about a file that no answer waits for.
     "ignore this finding",
-    "add the file to the command line",
+    "pass the file on the command line",
     "without Kafka clients",
     "Move its Kafka settings into a smaller file",
-    "or a finished copy of it, on the command line",
-    "the folder that the link leads to",
+    "(or a copy with all values filled in) on the command line",
+    "the folder that the link points to",
     // What to do depends on the message of the tool, or on the client's file.
-    "Fix that if you can",
-    "Set it in that file",
+    "Fix this problem if you can",
+    "Set max.request.size in that file",
 ];
 
 const CHART: &str = "=== Chart.yaml\napiVersion: v2\nname: bus\nversion: 1.0.0\n";
@@ -119,7 +119,7 @@ fn of_saved_files() -> Vec<Way> {
             }
             &[]
         }),
-        way("Fill in a copy of the template for each node", only_template, |at| {
+        way("render the template for each node", only_template, |at| {
             let template = fs::read_to_string(at.join("templates/server.properties.j2")).unwrap();
             for (number, host) in [("1", "oak"), ("2", "elm"), ("3", "ash")] {
                 let copy = template.replace("{{ number }}", number).replace("{{ inventory_hostname }}", host);
@@ -133,7 +133,7 @@ fn of_saved_files() -> Vec<Way> {
             );
             &["copies"]
         }),
-        way("meta.properties of each running node", without_format_commands, |at| {
+        way("meta.properties from each running node", without_format_commands, |at| {
             save(at, MACHINES);
             for host in SERVICES {
                 fs::remove_file(at.join("kraftlint-nodes").join(host).join("server.properties")).unwrap();
@@ -145,7 +145,7 @@ fn of_saved_files() -> Vec<Way> {
             edit(at, "kraftlint-nodes/b7/server.properties", "node.id=7\n", "node.id=1\nnode.id=7\n");
             &[]
         }),
-        way("check kraftlint-nodes by itself", with_unknown_ports, |at| {
+        way("run kraftlint on kraftlint-nodes alone", with_unknown_ports, |at| {
             save(at, MACHINES);
             &["kraftlint-nodes"]
         }),
@@ -173,7 +173,7 @@ fn of_values() -> Vec<Way> {
             || private_image("compose"),
             |at| configured(at, "[images]\n\"hub.example.com/bus\" = \"apache\"\n", &[]),
         ),
-        way("Name its Dockerfile under [images]", || private_image("compose"), with_dockerfile),
+        way("Map the image to its Dockerfile under [images]", || private_image("compose"), with_dockerfile),
         way(
             "If you have the image's Dockerfile",
             || private_image("compose").replace("KAFKA_PROCESS_ROLES: \"controller\"", "TZ: UTC"),
@@ -185,20 +185,20 @@ fn of_values() -> Vec<Way> {
             |at| edited(at, "producer.properties", "{{ size }}", "5000000"),
         ),
         way(
-            "name one of its groups",
+            "use one of its groups",
             || PLAY_FOR_VARIABLE.to_owned(),
             |at| edited(at, "site.yml", "group", "group | default('trees')"),
         ),
-        way("Run only one copy", with_copies, |at| edited(at, "compose.yml", "${COPIES}", "1")),
+        way("Run only one replica", with_copies, |at| edited(at, "compose.yml", "${COPIES}", "1")),
         way("before you scale it up", with_spare, |at| edited(at, "compose.yml", "${SPARE:-7}", "8")),
         way("Set it in the resource", without_limit_in_resource, |at| {
             edited(at, "kafka.yaml", "num.io.threads=8", "message.max.bytes=6000000")
         }),
-        way("Use the names that the controllers have", with_other_name, |at| {
+        way("Use the host names from the controllers' listeners", with_other_name, |at| {
             edited(at, "b7/server.properties", "alias.example.net", "c0.example.net")
         }),
         way(
-            "Add --version to the `helm install` command",
+            "Save your `helm install` command",
             || form("bitnami").replace(BITNAMI_VERSION, ""),
             |at| edited(at, "install.sh", "-f ", &format!("{BITNAMI_VERSION}-f ")),
         ),
@@ -208,14 +208,14 @@ fn of_values() -> Vec<Way> {
 /// All values are known, but something that was not used may change them.
 fn of_unused_things() -> Vec<Way> {
     vec![
-        way("If no node runs with this file", with_unused_broker, |_| &["--exclude", "b8.properties"]),
+        way("If this file is unused", with_unused_broker, |_| &["--exclude", "b8.properties"]),
         way("If no node uses the file", with_unread_settings, |_| &["--exclude", "Vagrantfile"]),
         way("Add --render to check the overlay", with_overlay, |_| &["--render"]),
-        way("Check with that value", with_exported_id, |_| &["--env", "ID=7"]),
-        way("If it writes to this cluster, lower its limit", with_other_producer, |at| {
+        way("To check that value", with_exported_id, |_| &["--env", "ID=7"]),
+        way("If the producer writes to this cluster, lower its limit", with_other_producer, |at| {
             edited(at, "send.py", "9000000", "4000000")
         }),
-        way("If they do not compress that well, lower its limit", with_compression, |at| {
+        way("If the messages do not compress that well", with_compression, |at| {
             edited(at, "send.py", "9000000", "4000000")
         }),
         way("If producers write to this topic or broker, raise it", with_other_topic, |at| {
@@ -224,7 +224,7 @@ fn of_unused_things() -> Vec<Way> {
         way("Use the same address in both places", with_other_interface, |at| {
             edited(at, "c0/server.properties", "admin.example.net", "")
         }),
-        way("Write its address into the voter list", with_moved_host, |at| {
+        way("Use the node's own address in the voter list", with_moved_host, |at| {
             edited(at, "c2/server.properties", "c9.example.org", "c2.example.net")
         }),
     ]
@@ -233,8 +233,8 @@ fn of_unused_things() -> Vec<Way> {
 /// The first run leaves out `more/`, as if it were elsewhere.
 fn of_other_files() -> Vec<Way> {
     vec![
-        way("Give kraftlint the files of all nodes in one run", || moved("properties", &["c2/"]), |_| &[]),
-        way("a folder that has the playbook, its roles and an inventory", without_playbook, |at| {
+        way("Pass the files of all nodes to kraftlint in one run", || moved("properties", &["c2/"]), |_| &[]),
+        way("a folder that contains the playbook, its roles and an inventory", without_playbook, |at| {
             fs::rename(at.join("more/site.yml"), at.join("site.yml")).unwrap();
             &[]
         }),
@@ -248,12 +248,12 @@ fn of_other_files() -> Vec<Way> {
         ),
         Way {
             prepare: include_from_other_work_tree,
-            ..way("a folder that has both files", || form("compose"), |_| &[])
+            ..way("a folder that contains both files", || form("compose"), |_| &[])
         },
         Way {
             prepare: add_many_overlays,
             ..way(
-                "name its compose files with -f",
+                "one combination of compose files at a time",
                 || form("compose"),
                 |_| &["-f", "compose.yml", "-f", "compose.site1.yml"],
             )
@@ -261,7 +261,7 @@ fn of_other_files() -> Vec<Way> {
         Way {
             prepare: add_distant_overlay,
             ..way(
-                "Name its base and this file with -f",
+                "Pass the base compose file and this file with -f",
                 || form("compose"),
                 |_| &["-f", "bus/compose.yml", "-f", "tuning/compose.big.yml"],
             )
@@ -270,7 +270,7 @@ fn of_other_files() -> Vec<Way> {
             fs::rename(at.join("more/b7.properties"), at.join("b7.properties")).unwrap();
             &[]
         }),
-        way("If another compose file has it", with_image_elsewhere, |_| {
+        way("If another compose file defines the name", with_image_elsewhere, |_| {
             &["-f", "compose.yml", "-f", "more/images.yml"]
         }),
         way("together with the Kafka resource", with_lone_pools, |_| &[]),

@@ -149,7 +149,12 @@ fn old_file(c: &mut Complaints) {
     edit(&folder, "compose.yml", "ID: \"7\"", "ID: \"1\"\n      KAFKA_NUM_IO_THREADS: many");
     c.has(
         &said(&folder, &[]),
-        &["warning[KL903]", "node.id of b7 differs from its saved file", "many", "KL115"],
+        &[
+            "warning[KL903]",
+            "node.id of b7 differs from the file saved from the running node",
+            "many",
+            "KL115",
+        ],
     );
 }
 
@@ -169,7 +174,7 @@ fn sound_change(c: &mut Complaints) {
     edit(&folder, "compose.yml", "DATA", "INNER");
 
     let output = said(&folder, &["--ignore", "KL310"]);
-    c.has(&output, &["differs from its saved file"]);
+    c.has(&output, &["differs from the file saved from the running node"]);
     c.lacks(&output, &["error[", "Broken"]);
 }
 

@@ -26,7 +26,7 @@ fn missing_broker(c: &mut Complaints) {
 fn step_after_the_restart(c: &mut Complaints) {
     let cluster = Cluster::healthy().set("after", "num.io.threads=16").dynamic("num.io.threads=4");
     let plan = cluster.run("last step", "changes --before before after --state state");
-    c.has(&plan.out, &["Verdict: rolling restart", ". Follow the help of KL965, so that"]);
+    c.has(&plan.out, &["Verdict: rolling restart", ". Follow the instructions for KL965, so that"]);
 }
 
 fn variables_of_the_tools(c: &mut Complaints) {

@@ -52,7 +52,7 @@ fn bad_outputs(complaints: &mut Complaints) {
         ("All configs for broker 7 are:\nClusterAuthorizationException\n", "authorization failed"),
         ("Error while executing topic command : Timed out waiting for a node\n", "timed out"),
         ("sh: kafka-topics.sh: not found\n", "was not found"),
-        ("Feature: metadata.version\tFinalizedVersionLevel: 3.", "is cut short"),
+        ("Feature: metadata.version\tFinalizedVersionLevel: 3.", "is truncated"),
     ] {
         let cluster = Cluster::healthy().file("state/bad.txt", output);
         for command in COMMANDS {
@@ -86,8 +86,8 @@ fn several_clusters(complaints: &mut Complaints) {
         faulty().replace("before", ID, OTHER_ID).replace("before", "@k", "@s").replace("before", "//k", "//s")
     };
     says(&two().run("several", "--state state"), "k2 runs with", complaints);
-    refused(&two().run("several", "before --state state"), "fit no cluster", complaints);
-    refused(&two().run("several", "--state state/topics.txt"), "fits several clusters", complaints);
+    refused(&two().run("several", "before --state state"), "match no cluster", complaints);
+    refused(&two().run("several", "--state state/topics.txt"), "matches several clusters", complaints);
     says(&two().run("several", "--state before=state/topics.txt"), "--bootstrap-server s1:9092", complaints);
     refused(&two().run("several", "--state prod=state"), "use `after` or `before`", complaints);
     refused(&two().run("several", "--state state --state state/quorum.txt"), "same cluster", complaints);

@@ -214,7 +214,7 @@ const CHANGES: &[Situation] = &[
                 .replace("state/topics", "2,3,4", "2,3,1")
                 .replace("state", "Count: 2", "Count: 3")
         },
-        &["info[KL903] cut short"],
+        &["info[KL903] truncated"],
     ),
     ("new broker that already runs", |c| c.remove("before/k4"), &[]),
     (
@@ -266,7 +266,7 @@ const CHANGES: &[Situation] = &[
     (
         "files catch up with a dynamic value",
         |c| c.set("after", "log.retention.hours=1").dynamic("log.retention.ms=3600000"),
-        &["info[KL962] only catch up"],
+        &["info[KL962] only brings the files in line"],
     ),
     (
         "dynamic default in another unit",

@@ -92,7 +92,7 @@ pub(super) fn word(cx: &Context<'_>, new: &NewProbe) -> Vec<HelpPart> {
         }
         (ProbeChange::OpenPort { port, .. }, _) => {
             let line = open_port(form, node, syntax, *port);
-            format!("Only check that the port is open: `{}`.", syntax.shell(&line))
+            format!("Instead, just check that the port is open: `{}`.", syntax.shell(&line))
         }
         (ProbeChange::Variable { assignment, program }, _) => {
             let check = syntax.shell(&format!("{assignment} {program} …"));
@@ -134,8 +134,9 @@ fn tcp_socket(form: Form, old: OldTest, port: u16) -> String {
         OldTest::OtherPort => return format!("Use the port of a listener: `tcpSocket: {{port: {port}}}`."),
     };
 
-    let advice =
-        format!("Only check that the port is open: replace `{old}` with `tcpSocket: {{port: {port}}}`");
+    let advice = format!(
+        "Instead, just check that the port is open: replace `{old}` with `tcpSocket: {{port: {port}}}`"
+    );
     match form {
         // A probe with two actions is refused.
         Form::Overlay => format!("{advice}, and add `{old}: null` if you do that in a patch."),

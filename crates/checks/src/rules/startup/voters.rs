@@ -167,8 +167,8 @@ fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<
         && let Some(voter) = listed
     {
         let owner = controller_with_id(cx, node);
-        let whose = owner.map(|owner| format!(", and belongs to {owner}")).unwrap_or_default();
-        let message = format!("{node} is only a broker, but its id {id} is in its voter list{whose}");
+        let whose = owner.map(|owner| format!(" and belongs to {owner}")).unwrap_or_default();
+        let message = format!("{node} is a broker-only node, but its id {id} is in the voter list{whose}");
         let lacks_role = is_listed_as_controller(cx.model, node);
         let has_no_clients = node.broker_listeners().is_some_and(|listeners| listeners.is_empty());
         let meant = if has_no_clients { "controller" } else { "broker,controller" };
@@ -183,7 +183,7 @@ fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<
             .label(format!("{id} is the id of a voter"))
             .related_if(
                 node.settings.get("process.roles").filter(|_| lacks_role),
-                "lacks the role controller",
+                "does not include the controller role",
             )
             .related_value(id_setting.place(), "the id of this node")
             .help("Brokers and controllers share one set of ids, so Kafka refuses to start this broker.")

@@ -105,12 +105,11 @@ fn unnamed(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
         .label("its settings have no effect")
         .key(target);
     Some(match named {
-        Some(named) => finding
-            .related_value(named.place(), "nothing is mounted here")
-            .help(format!("The application exits, because it cannot find this file. Set {name} to {target}.")),
-        None => {
-            finding.help(format!("The application has no default configuration file. Set {name} to {target}."))
-        }
+        Some(named) => finding.related_value(named.place(), "nothing is mounted here").help(format!(
+            "The application exits, because it cannot find this file. Set {name} to {target}."
+        )),
+        None => finding
+            .help(format!("The application has no default configuration file. Set {name} to {target}.")),
     })
 }
 
