@@ -1,7 +1,7 @@
 # The hooks of the repository, installed from a wheel that you have built and put where pip finds it.
 - id: kraftlint
   name: kraftlint
-  description: Check the Apache Kafka clusters (KRaft) that this repository configures
+  description: Check the configuration of the Apache Kafka (KRaft) clusters in this repository
   entry: kraftlint --tracked --allow-empty
   language: python
   always_run: true
@@ -16,7 +16,7 @@
   require_serial: true
 - id: kraftlint-changes
   name: kraftlint changes
-  description: Check what this commit does to the running Apache Kafka clusters
+  description: Check how this commit affects the running Apache Kafka clusters
   entry: kraftlint changes --since HEAD --brief --tracked --allow-empty
   verbose: true
   language: python

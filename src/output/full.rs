@@ -95,12 +95,27 @@ mod tests {
         let finding = report.diagnostics.remove(0);
         let alike = places.clone().fold(finding.clone(), |finding, place| finding.related(place, "here"));
         report.diagnostics = vec![alike];
-        assert!(render(&report, Format::Full).contains("many.properties:6:1 and 594 more\n"));
+        assert!(render(&report, Format::Full).contains("many.properties:6:1 and 594 more)\n"));
 
         let different =
             places.fold(finding, |finding, place| finding.related(place, format!("at {}", place.start)));
         report.diagnostics = vec![different];
         assert!(render(&report, Format::Full).contains("588 more places; `--format concise` lists them all"));
+    }
+
+    #[test]
+    fn findings_beyond_the_limit_are_counted() {
+        let mut report = Report::default();
+        let file = report.sources.add("many.properties", "a=1\n".repeat(250));
+        for line in 0..250 {
+            let place = reading::source::Span::new(file, 4 * line..4 * line + 1);
+            let mut finding = Diagnostic::new(Code::KL501, place, "an unknown key");
+            finding.help = format!("Rename it to b{line}.").into();
+            report.diagnostics.push(finding);
+        }
+        let text = render(&report, Format::Full);
+        assert_eq!(text.matches("[KL501]").count(), MOST_FINDINGS);
+        assert!(text.ends_with("50 more findings of KL501 unknown-key; `--format concise` lists them all\n"));
     }
 
     #[test]

@@ -344,7 +344,7 @@ fn harmless_starts(c: &mut Complaints) {
     let needs_store =
         with_command("if [ ! -f /certs/elm.jks ]; then echo no && exit 1; else /etc/kafka/docker/run; fi");
     let mounted = with_keys(&needs_store, "volumes: [./certs:/certs]");
-    c.has(&check(&[("compose.yml", &mounted)]), &["should start if the test"]);
+    c.has(&check(&[("compose.yml", &mounted)]), &["should start if the condition"]);
     for unmounted in [needs_store, with_command("[ -d /certs ] && /etc/kafka/docker/run")] {
         c.lacks(&check(&[("compose.yml", &unmounted)]), &["should start"]);
     }

@@ -200,11 +200,8 @@ fn many(c: &mut Complaints) {
     };
     c.equal("all of them", &250, &count(&[]));
     let full = run::run(&folder, &args).out;
-    c.equal("shown", &200, &full.lines().filter(|l| l.starts_with("warning[KL012]")).count());
-    c.check(
-        full.ends_with("50 more findings of KL012 stray-line; `--format concise` lists them all\n"),
-        || full.lines().last().unwrap_or("").to_owned(),
-    );
+    c.equal("shown", &1, &full.lines().filter(|l| l.starts_with("warning[KL012]")).count());
+    c.has(&full, &["server.properties:53:1", "(stray50)", "199 more"]);
     run::run(&folder, &[&["baseline", "create"], &args[..]].concat());
     fs::write(&path, format!("{text}another\n")).unwrap();
     for known in [["--baseline", "kraftlint-baseline.json"], ["--since", "HEAD"]] {

@@ -54,7 +54,7 @@ fn accept(c: &mut Complaints) {
 
         let ran = run::run(&folder, &[&["changes", "--brief", "--extend-select=KL5", ODD], earlier].concat());
         c.has(&paste(&folder, &ran, " check").out, &["warning[KL501]"]);
-        c.has(&paste(&folder, &ran, "--add-ignore").err, &["ignore 1 finding"]);
+        c.has(&paste(&folder, &ran, "--add-ignore").err, &["ignore comments for 1 finding"]);
         c.has(&paste(&folder, &ran, " changes").out, &["Accepted with an ignore comment", "warning[KL501]"]);
         c.lacks(&fs::read_to_string(other).unwrap(), &["ignore"]);
         refused(&run::run(&folder, &["changes", "--add-ignore=why"]), "only `check` has", c);

@@ -157,20 +157,16 @@ fn names_in(program: &Neighbour, key: &str) -> Vec<Vec<String>> {
         return Vec::new();
     }
 
-    let with_prefixes =
-        |prefixes: &[&str]| Vec::from_iter(prefixes.iter().map(|prefix| format!("spring.{prefix}.{key}")));
-    let mut plain = with_prefixes(&["kafka.producer.properties", "kafka.properties"]);
+    let common = format!("spring.kafka.properties.{key}");
+    let mut plain = vec![format!("spring.kafka.producer.properties.{key}"), common.clone()];
     if key == BUFFER_MEMORY {
         plain.insert(1, "spring.kafka.producer.buffer-memory".to_owned());
     }
 
     let mut all = vec![plain];
     if program.settings.iter().any(|setting| bare(setting.key()).starts_with("springkafkastreams")) {
-        all.push(with_prefixes(&[
-            "kafka.streams.properties",
-            "kafka.streams.properties.producer",
-            "kafka.properties",
-        ]));
+        let streams = "spring.kafka.streams.properties";
+        all.push(vec![format!("{streams}.{key}"), format!("{streams}.producer.{key}"), common]);
     }
     all
 }
