@@ -19,7 +19,8 @@ const UNNAMED: &str = "cluster";
 pub(crate) const OTHER_CLIENTS: &str = "clients that match no cluster here";
 
 /// In a sentence, a node or client with such a name needs its quotes.
-const COMMON_WORDS: [&str; 9] = [
+const COMMON_WORDS: [&str; 10] = [
+    "`a`",
     "`app`",
     "`broker`",
     "`client`",

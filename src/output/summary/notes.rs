@@ -97,9 +97,9 @@ impl<'r> Notes<'r> {
             Step::FormatAlike => "not checked: it is not in this text. Make sure that every node is formatted with the same id.".to_owned(),
             _ if self.reader.wants_last_resort => return None,
             Step::AddFormatScript => {
-                "not checked: it is not in these files. To check it, add the script that runs `kafka-storage format`.".to_owned()
+                "not checked: it is not in these files. To check it, include the script that runs `kafka-storage format`.".to_owned()
             }
-            Step::AddFormatScriptForId => format!("not checked: {}. To check it, add the script with that command.", gap.cause),
+            Step::AddFormatScriptForId => format!("not checked: {}. To check it, put the script that formats the nodes next to these files.", gap.cause),
             _ => return None,
         })
     }
@@ -179,7 +179,7 @@ impl<'r> Notes<'r> {
         let lead = if range.len() == 1 {
             "To check this, you".to_owned()
         } else {
-            format!("To resolve {}, you", called(&numbers))
+            format!("To check what is missing in {}, you", called(&numbers))
         };
         Some(format!("{lead} {}", can_copy(files.into_iter().max()?)))
     }

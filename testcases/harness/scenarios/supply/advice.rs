@@ -113,7 +113,7 @@ fn of_saved_files() -> Vec<Way> {
     vec![
         way("server.properties (with passwords masked)", || TERRAFORM.to_owned(), |at| saved(at, MACHINES)),
         way("Otherwise, copy", || private_image("compose"), |at| saved(at, SERVICES)),
-        way("If the script with that command is elsewhere", without_format_commands, |at| {
+        way("If the script that formats the node is elsewhere", without_format_commands, |at| {
             for host in SERVICES {
                 edit(at, &format!("{host}/format.sh"), "true", "kafka-storage.sh format");
             }

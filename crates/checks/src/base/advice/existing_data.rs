@@ -30,7 +30,7 @@ pub(crate) const COPY_DATA: Caution = Caution::procedure(
 const MAY_MOVE: &str = "If this moves the directory of a node that has data, first stop the node and copy the data to the new \
      location, unless that already has data too.";
 const MIGRATE: &str = "If the broker has data from ZooKeeper mode, first migrate it with Kafka 3.9: otherwise it loses all topics.";
-pub(crate) const KEEP_NODE_ID: &str = "A node that already has data must keep the id in its meta.properties.";
+pub(crate) const KEEP_NODE_ID: &str = "If the node already has data, check its meta.properties first: it only starts with the id that is recorded there.";
 const KEEP_CLUSTER_ID: &str = "If a node already has data, use the cluster.id from its meta.properties.";
 pub(crate) const SHARED_NODE_ID: Caution = Caution::procedure(
     "If this is already deployed, restarting a node can lose data",

@@ -95,7 +95,7 @@ impl Step {
             Step::SetVariables => "Set the variables with --env or --env-file.",
             Step::AddNodes => "Pass the files of all nodes to kraftlint in one run.",
             Step::AddFormatScript | Step::AddFormatScriptForId => {
-                "If the script with that command is elsewhere, put it next to the node's settings."
+                "If the script that formats the node is elsewhere, put it next to the node's settings."
             }
             Step::PinChartVersion => {
                 "Save your `helm install` command for these values, including --version, in a script in the checked folder."

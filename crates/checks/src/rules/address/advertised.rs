@@ -181,13 +181,14 @@ impl<'m> Look<'_, 'm> {
         let has_peers = || self.cx.nodes(self.cx.cluster).filter(|node| node.is_broker()).nth(1).is_some();
         let advice = match port.published.map_or(own, |range| range.start) {
             _ if between && has_peers() => {
-                "The brokers need this listener for each other. Do not publish its port, and add a separate \
-                 listener for clients outside Docker."
+                "The brokers also use this listener to reach each other. If they run on different hosts, \
+                 advertise the address of each host. If they share a Docker network, do not publish this \
+                 port, and add a separate listener for clients outside Docker."
                     .to_owned()
             }
             outer => format!(
-                "Advertise a name of the host, such as {}://localhost:{outer}, and give other containers a \
-                 second listener that advertises {}.",
+                "Advertise an address of the host, such as {}://localhost:{outer}. For clients in other \
+                 containers, add a second listener that advertises {}.",
                 advertised.listener.name,
                 self.cx.wording(node.process).own_name
             ),
@@ -195,8 +196,8 @@ impl<'m> Look<'_, 'm> {
 
         let finding = Finding::at(Code::KL228, advertised.listener.entry, message)
             .advertised(&[advertised.listener.name], Audience::Containers)
-            .label("no host: Kafka uses the name of the container")
-            .related_text(&port.text, "published for outside clients, which cannot resolve the id")
+            .label("no host, so Kafka uses the container's hostname")
+            .related_text(&port.text, "published for outside clients, which cannot resolve that hostname")
             .help(format!(
                 "A client connects to its bootstrap server first, then to the advertised address. {advice}"
             ));

@@ -48,8 +48,8 @@ fn judge<'m>(cx: &Context<'m>, cluster: &'m Cluster, servers: &[Asked<'_>]) -> O
         first.node.title()
     );
     let mut finding = Finding::at(Code::KL228, first.listener.entry, message)
-        .label("no host: Kafka uses the name of the container")
-        .related(place, "cannot resolve the id")
+        .label("no host, so Kafka uses the container's hostname")
+        .related(place, "cannot resolve that hostname")
         .help(
             "Only the first connection works, because later ones use the address that the leader advertises.",
         )

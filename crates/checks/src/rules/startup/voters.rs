@@ -176,8 +176,10 @@ fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<
             true => Assignments::one(node, "process.roles", meant)
                 .advice_after("It also has the address and the listener of that voter, so"),
             false if owner.is_some() => "Give it an unused id.".into(),
-            false => "Give it an unused id, or set process.roles=broker,controller if it is that controller."
-                .into(),
+            false => format!(
+                "Give it an unused id. If it is meant to be voter {id}, set process.roles=broker,controller instead."
+            )
+            .into(),
         };
         let mut finding = Finding::at(Code::KL115, voter.entry, message)
             .label(format!("{id} is the id of a voter"))

@@ -275,7 +275,7 @@ fn whoever_leads(
         && let Some(in_use) = faults.iter().find(|fault| fault.spoils_rest(out))
     {
         let will = if in_use.is_certain { "will" } else { "may" };
-        why += &format!("; the rest {will} not be usable, because {}", in_use.describe(roster));
+        why += &format!("; the rest {will} not be usable, since {}", in_use.describe(roster));
     }
     Some(match worst.ending {
         Ending::Fails(_) => (Fate::Partly, Reason::Outcome(format!("{why}; worse, {}", worst.describe()))),

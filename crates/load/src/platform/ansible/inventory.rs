@@ -13,7 +13,7 @@ const TOO_MANY_GROUPS: Limit = "it has more than 5,000 groups, which is the limi
 
 /// The same for groups inside groups. A circle has more.
 const MAX_DEPTH: usize = 32;
-const TOO_DEEP: Limit = "a group is among its own `children` (remove or rename that child), or groups are nested beyond the limit of 32 levels";
+const TOO_DEEP: Limit = "its groups are nested beyond the limit of 32 levels, which usually means that a group lists itself under `children`. Remove or rename that child";
 
 /// About the memory of a host in one group, or of one of its variables, with what each play makes of it.
 const BYTES_OF_ENTRY: usize = 256;

@@ -161,7 +161,7 @@ impl<'a, 'm> Ids<'a, 'm> {
         let reason = if seat.by_address() || seat.by_id {
             format!("The {name} expects {node} to have id {id}")
         } else if seat.by_number {
-            format!("Its name suggests that {node} is node {id} in the {name}")
+            format!("The number in the name of {node} matches id {id} in the {name}")
         } else {
             format!("The only id in the {name} that is left for {node} is {id}")
         };

@@ -354,8 +354,8 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
             .collect();
 
         let message = format!(
-            "{} look like one configuration copied to several hosts, but each forms its own cluster (node \
-             id {}; voters {}; {})",
+            "{} seem to be copies of one configuration, but each is its own only voter and forms a separate \
+             cluster (node id {}; voters {}; {})",
             count(group.len(), "node"),
             same_or_all(&ids),
             setting.value,
@@ -369,9 +369,9 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
             .label(format!("{first} lists only itself"))
             .help(
                 "Each node looks healthy, but clients only see the data of the node that they happen to \
-                 reach. If these nodes should be one cluster, give each its own node.id, list all of them \
-                 in controller.quorum.voters on every host, and format them all with the same cluster id. \
-                 Pass --one-cluster to check them together. If they are independent, ignore this finding.",
+                 reach. If the nodes are meant to be independent, ignore this finding. To make them one \
+                 cluster, give each its own node.id, list all of them in controller.quorum.voters on every \
+                 host, and format them all with the same cluster id. Pass --one-cluster to check them together.",
             )
             .needs(ProgramOption::OneCluster)
             .key("controller.quorum.voters");

@@ -144,7 +144,7 @@ fn with_help(
         Outcome::AsksExtraVoters => finding
             .severity(Severity::Warning)
             .effect(Effect::Misbehaves, None)
-            .help("The broker still finds the leader, but the lists should be the same on every node.")
+            .help("An extra voter does not keep a broker from finding the leader, but every node should have the same list.")
             .advise(
                 "Remove the entry if that controller does not exist; otherwise add it to the other lists.",
             )

@@ -82,7 +82,8 @@ fn of_other_version(lost: &Lost<'_>) -> Option<Finding> {
         }
         Instead::Nothing if written == Some("false") && value.path != "kraft.enabled" => return None,
         Instead::Nothing => {
-            "Migrate from ZooKeeper with chart version 31 first: this version only supports KRaft.".to_owned()
+            "Newer charts only support KRaft. If the cluster still uses ZooKeeper, migrate it with chart version 31 \
+             first; otherwise remove this value.".to_owned()
         }
     };
     let is_costly = match unknown.instead {
@@ -100,7 +101,7 @@ fn of_other_version(lost: &Lost<'_>) -> Option<Finding> {
     .label(format!("{change} in chart version {}", unknown.changed_in))
     .help(format!(
         "{advice} Helm silently ignores values that the chart does not use. If the cluster already has \
-         data, check what will change once the value takes effect."
+         data, check the effect of your edit before you deploy it."
     ));
     let finding = if release.lack == Some(Lack::Version) {
         finding
