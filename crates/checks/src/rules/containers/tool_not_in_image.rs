@@ -171,8 +171,8 @@ pub(super) fn misnamed(facts: &Facts, name: &str, program: &str) -> Option<Misna
     let tools = facts.tools;
     let title = tools.shared_title.unwrap_or(facts.title);
     if facts.is_native {
-        let help =
-            "Run the tool in apache/kafka instead. This image only contains the Kafka server.".to_owned();
+        let help = "Run the tool in apache/kafka instead. The current image only contains the Kafka server."
+            .to_owned();
         return Some(Misnamed { label: format!("{title} has no command-line tools"), help, right: None });
     }
     if !(tools.is_wrong)(program) {

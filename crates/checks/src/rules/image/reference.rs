@@ -191,8 +191,8 @@ fn unavailable(
             (
                 format!("{text} does not exist: this image's tags need a full three-part version"),
                 format!(
-                    "Use a full version, such as {text}.0. With this tag, the pull fails with `manifest \
-                 unknown`."
+                    "Use a full version, such as {text}.0. With the current tag, the pull fails with \
+                     `manifest unknown`."
                 ),
             )
         }

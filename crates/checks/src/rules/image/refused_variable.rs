@@ -16,8 +16,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         let mut finding = Finding::new(Code::KL612, name.span(), message)
             .label("rejected by the image's start script")
             .help(format!(
-                "Remove {variable}, or rename it if your own script reads it. The start script exits with \
-                 \"{called} is deprecated. Please use KAFKA_ADVERTISED_LISTENERS instead.\""
+                "Remove {variable}, or rename it if your own script reads it. Otherwise the image's start \
+                 script exits with \"{called} is deprecated. Please use KAFKA_ADVERTISED_LISTENERS \
+                 instead.\""
             ))
             .key(*called);
         // The value may be empty.

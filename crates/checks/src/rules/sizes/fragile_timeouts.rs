@@ -112,6 +112,6 @@ fn short_fetch(node: &Node) -> Option<Finding> {
     let finding = Finding::at(Code::KL405, setting.place(), message)
         .label("the leader may take 500 ms to respond")
         .effect(Effect::CannotJoin, None)
-        .help("Remove the setting; the default is 2000. With this timeout, the controllers keep electing new leaders, and brokers may be unable to register.");
+        .help("Remove the setting; the default is 2000. With the current timeout, the controllers keep electing new leaders, and brokers may be unable to register.");
     Some(finding.node(node).key(KEY))
 }

@@ -10,8 +10,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         // Its own parser may accept more.
         let finding = finding.label("here").severity(Severity::Warning).effect(Effect::Misbehaves, None);
         out.push(finding.help(
-            "Check the indentation and the quotes on this line and the one before it. Until then, none of \
-             these settings take effect.",
+            "Check the indentation and the quotes on this line and the one before it. Until the file is \
+             fixed, none of these settings take effect.",
         ));
     }
 }

@@ -41,8 +41,8 @@ pub(super) const CHECKS: &[Check] = &[
         keys: &["max.in.flight.requests.per.connection", "enable.idempotence", "transactional.id"],
         clients: PRODUCER,
         ask: in_flight,
-        help: "Set it to at most 5, or enable.idempotence=false. Since Kafka 4.0, this applies unless \
-             idempotence is explicitly disabled.",
+        help: "Set it to at most 5, or enable.idempotence=false. Since Kafka 4.0, this limit applies \
+            unless idempotence is explicitly disabled.",
     },
     Check {
         code: Code::KL804,

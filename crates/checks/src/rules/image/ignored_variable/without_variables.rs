@@ -31,7 +31,7 @@ fn judge(process: &Process) -> Option<Finding> {
             .label("does not start Kafka by itself")
             .related_text(&first.name, "ignored")
             .help(
-                "Use apache/kafka, which reads the same variables. This image relies on the Strimzi \
+                "Use apache/kafka, which reads the same variables. The current image relies on the Strimzi \
                  operator for its command and configuration files.",
             )
             .key(first.name.as_str());

@@ -32,8 +32,9 @@ fn compressed_offsets(node: &Node) -> Option<Finding> {
         .label("affected by bug KAFKA-19760")
         .severity(if node.versions.within(affected) { Severity::Warning } else { Severity::Info })
         .help(
-            "Remove the setting, or upgrade to 4.0.2, 4.1.1 or later. The broker builds compressed \
-             batches that are too large, so offset commits fail with RecordTooLargeException.",
+            "Remove the setting, or upgrade to 4.0.2, 4.1.1 or later. In the current release, the broker \
+             builds compressed batches that are too large, so offset commits fail with \
+             RecordTooLargeException.",
         )
         .key(KEY);
     Some(finding)

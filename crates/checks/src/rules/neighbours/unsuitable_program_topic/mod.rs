@@ -103,8 +103,8 @@ fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Findi
     }
     let place = policy.map_or(topic.name.slice(), Text::slice);
     let message = format!("{title} needs cleanup.policy=compact for the topic {name}");
-    let help = "Otherwise Kafka eventually deletes the stored data, so the service exits when it finds another \
-         policy. Create the topic with --config cleanup.policy=compact, or let the service create it.";
+    let help = "With any other policy, Kafka eventually deletes the stored data, so the service refuses to \
+        run. Create the topic with --config cleanup.policy=compact, or let the service create it.";
     finding(place, message, "without compaction", help.to_owned())
 }
 

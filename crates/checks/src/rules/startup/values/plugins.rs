@@ -58,7 +58,7 @@ fn look(node: &Node, setting: &Setting, kind: &str, name: Slice<'_>, text: &str)
     };
     let finding = Finding::at(Code::KL505, name, format!("the value `{text}` of {key} {why}"))
         .label("not a valid class for this setting")
-        .help(format!("Kafka cannot instantiate this class, so it fails to start. {help}"))
+        .help(format!("Kafka cannot use this class here, so it fails to start. {help}"))
         .key(key)
         .fix_if(right.and_then(|right| Fix::replace(name, right)));
     refusal(node, VersionSet::all(), RefusedBy::Broker, finding)

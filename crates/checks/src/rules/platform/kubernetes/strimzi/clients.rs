@@ -64,8 +64,8 @@ pub(crate) fn of_pods(cx: &OneCluster<'_>, out: &mut Sink) {
             })
             .related_text(&listener.port, "the listener on that port")
             .help(format!(
-                "Configure {caller} to use {wanted}, or use the port of another listener. The broker cannot \
-                 read the client's requests, and closes every connection."
+                "Configure {caller} to use {wanted}, or use the port of another listener. Until then, the \
+                 broker cannot read the client's requests, and closes every connection."
             ));
         out.push(finding.severity(Severity::Warning).key(connection.key));
     }
@@ -166,8 +166,9 @@ fn misfit(
                 "Use a listener with TLS, or remove spec.tls.",
             ),
         };
-        let help =
-            format!("{advice} The broker cannot read the client's requests, and closes every connection.");
+        let help = format!(
+            "{advice} Until then, the broker cannot read the client's requests, and closes every connection."
+        );
         return Some(at(&client.address, message).label("protocol mismatch").help(help));
     }
     let is_custom = |kind: &Text| kind.known().is_none_or(|kind| kind == "custom");
@@ -191,7 +192,7 @@ fn misfit(
                     "On this listener the client is treated as the user ANONYMOUS, so the ACLs of its own \
                      user do not apply."
                 }
-                _ => "The broker rejects the attempt to authenticate.",
+                _ => "Until then, the broker rejects the attempt to authenticate.",
             };
             Some(
                 at(
