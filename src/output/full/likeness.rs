@@ -6,6 +6,7 @@ use engine::diagnostic::{Diagnostic, HelpPart, layout, party};
 use engine::mention::{Mention, renamed, unmarked};
 use engine::report::Report;
 use reading::sort::distinct;
+use reading::source::Sources;
 
 /// Bytes of a value that is compared with others.
 const LONGEST_VALUE: usize = 200;
@@ -97,6 +98,21 @@ fn differing_words<'t>(model: &str, text: &'t str) -> Option<Vec<&'t str>> {
     (words.len() <= MOST_VALUES).then_some(words)
 }
 
+/// The only word in which the message of `other` differs from that of `first`.
+fn other_word<'d>(first: &Diagnostic, other: &'d Diagnostic) -> Option<&'d str> {
+    match differing_words(&first.message, &other.message)?.as_slice() {
+        [word] => Some(word),
+        _ => None,
+    }
+}
+
+/// A note only lists the line of `other`, so it must not depend on a further line that `first` does not show.
+fn has_no_own_evidence(first: &Diagnostic, other: &Diagnostic, sources: &Sources) -> bool {
+    let Some(evidence) = other.related.first() else { return true };
+    sources.line(evidence.span) == sources.line(other.primary.span)
+        || first.related.first().is_some_and(|shown| shown.span == evidence.span)
+}
+
 /// A part of the help of `d`, without the name of its node.
 fn for_any_node(d: &Diagnostic, part: &HelpPart) -> String {
     let is_own = |name: &str| d.nodes.first().is_some_and(|own| own == name);
@@ -105,27 +121,29 @@ fn for_any_node(d: &Diagnostic, part: &HelpPart) -> String {
 }
 
 impl Members<'_> {
-    /// Does `other` have the message and the label of `first`, except for the name of a key, node or client?
-    pub(super) fn repeats(&self, first: &Diagnostic, other: &Diagnostic) -> bool {
+    /// Does `other` only repeat `first`: for another node or client, or for another key of the same nodes?
+    pub(super) fn repeats(&self, first: &Diagnostic, other: &Diagnostic, sources: &Sources) -> bool {
         let bare = |d: &Diagnostic, text: &str| self.without_names(layout::marked(d, text));
-        let messages = (bare(first, &first.message), bare(other, &other.message));
-        let labels = (bare(first, &first.primary.message), bare(other, &other.primary.message));
-        [messages, labels].iter().all(|(model, text)| differing_words(model, text).is_some())
+        let has_same_words = bare(first, &first.message) == bare(other, &other.message)
+            && bare(first, &first.primary.message) == bare(other, &other.primary.message);
+        let has_other_key = first.nodes == other.nodes && other_word(first, other).is_some();
+        (has_same_words || has_other_key) && has_no_own_evidence(first, other, sources)
     }
 
-    /// The keys or clients that the message of `other` names in place of those in the message of `first`.
+    /// The key or the clients that `other` names in place of those of `first`.
     pub(super) fn own_subject(&self, first: &Diagnostic, other: &Diagnostic) -> Option<String> {
-        let [model, text] = [first, other].map(|d| self.without_names(layout::marked(d, &d.message)));
-        let without_digits = |text: &str| text.replace(|c: char| c.is_ascii_digit(), "");
-
-        let mut words = party::names(other);
-        words.retain(|name| !party::names(first).contains(name));
-        // Nodes differ in their ids and ports anyway, and the marked value shows those better.
-        if without_digits(&model) != without_digits(&text) {
-            words.extend(differing_words(&model, &text).unwrap_or_default());
+        let mut clients = party::names(other);
+        clients.retain(|name| !party::names(first).contains(name));
+        if !clients.is_empty() {
+            return Some(clients.join(", "));
         }
-        let words = distinct(words.iter().map(|word| word.trim_matches('`')).filter(|word| !word.is_empty()));
-        (!words.is_empty()).then(|| words.join(", "))
+
+        // Nodes differ in their names, ids and ports anyway, and the marked value shows those better.
+        let words = |d: &Diagnostic| {
+            self.without_names(layout::marked(d, &d.message)).replace(|c: char| c.is_ascii_digit(), "")
+        };
+        let word = other_word(first, other).filter(|_| words(first) != words(other))?;
+        Some(word.trim_matches('`').to_owned())
     }
 
     /// What two findings have in common that are one fault: all but nodes and places.

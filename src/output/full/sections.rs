@@ -14,8 +14,8 @@ use engine::diagnostic::{Diagnostic, HelpPart, Safety, Severity, layout, paragra
 use engine::report::Report;
 use engine::rules::join_names;
 use reading::hash::{HashMap, HashSet};
-use reading::sort::Order as _;
-use reading::source::FileId;
+use reading::sort::{Order as _, distinct};
+use reading::source::{FileId, Sources};
 
 /// The other nodes of a fault whose advice is shown.
 const MOST_HELPS: usize = 50;
@@ -38,6 +38,8 @@ pub(in crate::output) struct Fault<'r> {
     pub(in crate::output) others: Vec<&'r Diagnostic>,
     /// Those of further topics or clients.
     further: Vec<&'r Diagnostic>,
+    /// The keys or clients for which other lines of a file repeat the first finding.
+    subjects: Vec<String>,
 }
 
 impl<'r> Fault<'r> {
@@ -67,6 +69,10 @@ impl<'r> Fault<'r> {
         let mut places = HashSet::from_iter(whole.labels().map(|(label, _)| label.span));
         let labels = self.others.iter().map(|other| &other.primary);
         whole.related.extend(labels.filter(|label| places.insert(label.span)).cloned());
+
+        if !self.subjects.is_empty() {
+            whole.message += &format!("; the same applies to {}", join_names(&distinct(&self.subjects)));
+        }
 
         let mut named = HashSet::from_iter(self.first.nodes.first());
         let elsewhere = self.others.iter().filter(|other| !self.is_on_same_client(other));
@@ -169,14 +175,25 @@ impl<'r> Faults<'r> {
         }
 
         let kind = self.numbered_kind(d, members, report);
-        if let Some(at) = self.repeated_by(d, members) {
+        if let Some(at) = self.repeated_by(d, members, &report.sources)
+            && let Some(fault) = self.list.get_mut(at)
+        {
             self.known.entry(kind).or_insert(at);
-            self.add_at(at, d);
+            fault.subjects.extend(members.own_subject(fault.first, d));
+            fault.others.push(d);
             return;
         }
 
         let at = *self.known.entry(kind).or_insert(self.list.len());
-        self.add_at(at, d);
+        match self.list.get_mut(at) {
+            Some(fault) => fault.others.push(d),
+            None => self.list.push(Fault {
+                first: d,
+                others: Vec::new(),
+                further: Vec::new(),
+                subjects: Vec::new(),
+            }),
+        }
         self.series.entry(Series::of(d)).or_default().push((d, at));
         if let Some(cause) = cause {
             self.causes.entry(cause).or_insert_with(|| (at, HashSet::from_iter([parties])));
@@ -184,10 +201,10 @@ impl<'r> Faults<'r> {
     }
 
     /// The position of the fault that `d` repeats at another place in the same file.
-    fn repeated_by(&self, d: &'r Diagnostic, members: &Members<'_>) -> Option<usize> {
+    fn repeated_by(&self, d: &'r Diagnostic, members: &Members<'_>, sources: &Sources) -> Option<usize> {
         let mut models = self.series.get(&Series::of(d))?.iter().take(MOST_MODELS);
-        let (_, at) =
-            models.find(|(model, _)| model.primary.span != d.primary.span && members.repeats(model, d))?;
+        let (_, at) = models
+            .find(|(model, _)| model.primary.span != d.primary.span && members.repeats(model, d, sources))?;
         Some(*at)
     }
 
@@ -200,14 +217,6 @@ impl<'r> Faults<'r> {
         let times = self.times.entry(format!("{node}\n{kind}")).or_insert(0);
         *times += 1;
         format!("{times}\n{kind}")
-    }
-
-    /// Adds `d` to the fault at this position, or starts a new fault at the end of the list.
-    fn add_at(&mut self, at: usize, d: &'r Diagnostic) {
-        match self.list.get_mut(at) {
-            Some(fault) => fault.others.push(d),
-            None => self.list.push(Fault { first: d, others: Vec::new(), further: Vec::new() }),
-        }
     }
 }
 

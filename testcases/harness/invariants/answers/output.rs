@@ -74,7 +74,10 @@ fn strict(c: &mut Complaints) {
 
 fn port_without_host(c: &mut Complaints) {
     let facts = form("ansible").replace(".example.net:9093", "{{ ansible_domain }}:9093");
-    c.has(&said(&write("facts", &facts, "port", &[]), &[]), &["[KL117]", "uses port 9093", "is on port 9095"]);
+    c.has(
+        &said(&write("facts", &facts, "port", &[]), &[]),
+        &["[KL117]", "uses port 9093", "is on port 9095"],
+    );
     c.lacks(&said(&write("facts", &facts, "", &[]), &["--strict"]), &["KL117", "error[KL903]"]);
 }
 

@@ -5,7 +5,7 @@ use std::fs;
 use super::{Test, commit, edit, git, second_slip, suppressed, told};
 use crate::harness::scenarios::cli::cluster;
 use crate::harness::support::Complaints;
-use crate::harness::support::folders::empty;
+use crate::harness::support::folders::{copy, empty};
 use crate::harness::support::run::{self, json, refused};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
@@ -14,6 +14,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("baseline with a mistake", broken_baseline),
     ("a baseline that holds a part of a secret", secret_baseline),
     ("a known warning that is now a hint in one of its two projects", split_finding),
+    ("an older baseline lists one of the hosts that lack a folder", first_host_only),
     ("many findings of one rule in a file", many),
 ];
 
@@ -181,6 +182,19 @@ services:
             c.equal(&format!("new after {command}"), &"", &new().as_str());
         }
     }
+}
+
+fn first_host_only(c: &mut Complaints) {
+    let folder = copy("first-host-only", "testcases/rules/KL306-unwritable-data-directory/only-on-the-hosts");
+    run::run(&folder, &["baseline", "create"]);
+    let path = folder.join("kraftlint-baseline.json");
+    let mut stored: serde_json::Value = serde_json::from_str(&fs::read_to_string(&path).unwrap()).unwrap();
+    let nodes = stored["findings"][0]["nodes"].as_array_mut().unwrap();
+    c.equal("hosts", &3, &nodes.len());
+
+    nodes.truncate(1);
+    fs::write(&path, stored.to_string()).unwrap();
+    c.equal("exit code", &0, &run::run(&folder, &["--baseline", "kraftlint-baseline.json"]).code);
 }
 
 /// More findings than a person reads: output for programs and baselines must have all of them.

@@ -43,7 +43,8 @@ fn write_in(root: &Path, folder: &str, text: &str) {
 
 fn example(c: &mut Complaints) {
     let ran = run::run(&copy("closing-example", "examples/three-hosts"), &["."]);
-    let end = "FAIL host*/compose.yml (3 nodes, Kafka 3.9.1) will not form a cluster: the quorum needs 2 of 3";
+    let end =
+        "FAIL host*/compose.yml (3 nodes, Kafka 3.9.1) will not form a cluster: the quorum needs 2 of 3";
     c.has(&ran.err, &["voters, but at most 1 can join."]);
     c.has(&ran.err, &[end, "FAIL node ids", "ok   voters", "FAIL cluster id", "FAIL controller port"]);
     c.lacks(&(ran.out + &ran.err), &["host2/kafka", "0 clients"]);

@@ -433,6 +433,12 @@ fn large_message(c: &mut Complaints) {
     let out = explain(&format!("Error when sending message to topic scans with error: {BROKER}"));
     c.has(&out, &["For topic scans, set max.message.bytes", "topics.sh:1"]);
     c.lacks(&out, &["KAFKA_MESSAGE_MAX_BYTES"]);
+
+    run::write(&folder, "client.log", format!("INFO Sent 20 records to topic scans\n{BROKER}\n"));
+    c.has(&explain("client.log"), &["KAFKA_MESSAGE_MAX_BYTES"]);
+    let of_consumer =
+        "RecordTooLargeException: There are some messages whose size is larger than the fetch size 1048576";
+    c.lacks(&explain(of_consumer), &["the producer's max.request.size"]);
 }
 
 fn ruled_out(c: &mut Complaints) {
@@ -458,6 +464,9 @@ fn ruled_out(c: &mut Complaints) {
     c.has(&on_disk, &["the data directory of events", "`kraftlint explain KL134`"]);
     c.lacks(&on_disk, &["KL133"]);
     c.has(&explain(&invalid("r9TfJ2pWQo6uGz1iHd4sAg")), &["KL133"]);
+
+    run::write(&folder, "other/compose.yml", single_node("localhost", "", 9092));
+    c.has(&explain(&duplicate(1)), &["KL101"]);
 }
 
 fn renamed_limit(c: &mut Complaints) {

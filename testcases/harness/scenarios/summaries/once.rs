@@ -69,6 +69,9 @@ fn repeated_problem(c: &mut Complaints) {
     c.equal("findings for people", &1, &ran.out.matches("[KL006]").count());
     c.has(&ran.out, &["num.io.threads", "(num.partitions)", "(log.retention.hours)"]);
 
+    let ran = run::run(folder.path(), &["--format", "concise"]);
+    c.has(&ran.out, &["the same applies to log.retention.hours and num.partitions"]);
+
     let ran = run::run(folder.path(), &["--format", "github"]);
     c.equal("findings for programs", &3, &ran.out.lines().filter(|line| line.contains("KL006")).count());
 }

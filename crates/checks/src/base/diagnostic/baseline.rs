@@ -12,7 +12,7 @@ use super::concerned::{Kind, Party};
 use super::layout::with_notes;
 use super::mask::HIDDEN;
 use super::own_commands::CREATE_BASELINE;
-use super::{Code, Diagnostic, Effect, Severity, party};
+use super::{Code, Diagnostic, Effect, Label, Severity, party};
 use crate::base::path_base::PathBase;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::{Order as _, distinct};
@@ -130,6 +130,11 @@ impl Known {
         let Some(known) = &self.nodes else { return true };
         // How many copies a topic has is a fault of the cluster, however many brokers repeat it.
         if (Code::KL310..=Code::KL318).contains(&finding.code) && finding.code != Code::KL314 {
+            return true;
+        }
+        // For hosts that each have a file of their own, older baselines only list the first.
+        let is_elsewhere = |label: &Label| label.span.file != finding.primary.span.file;
+        if finding.code == Code::KL306 && finding.related.iter().any(is_elsewhere) {
             return true;
         }
         if finding.help_layout.former_owner.as_ref().is_some_and(|(owner, _)| known.contains(owner)) {

@@ -59,7 +59,7 @@ pub fn together(first: &Diagnostic, others: &[&Diagnostic]) -> Diagnostic {
     all.message = match cause {
         Some(cause) => format!("{} {}", cause.message, listed(of(first).iter().chain(further))),
         None if further.is_empty() => first.message.clone(),
-        None => format!("{}; the same goes for {}", layout::marked(first, &first.message), listed(further)),
+        None => format!("{}; the same applies to {}", layout::marked(first, &first.message), listed(further)),
     };
     if let Some((place, help)) = cause.and_then(|cause| cause.setting.as_ref()) {
         all.primary = Label { span: *place, message: "these topics inherit it".into() };

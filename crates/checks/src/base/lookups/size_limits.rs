@@ -11,6 +11,8 @@ pub(crate) const MAX_MESSAGE_BYTES: &str = "max.message.bytes";
 
 /// Kafka's default for both.
 pub(crate) const DEFAULT_LIMIT: i64 = 1_048_588;
+/// The default of `socket.request.max.bytes`.
+pub(crate) const DEFAULT_SOCKET_REQUEST: i64 = 104_857_600;
 
 /// A limit in bytes, and what set it.
 #[derive(Clone, Copy)]

@@ -92,7 +92,10 @@ pub(super) fn word(cx: &Context<'_>, new: &NewProbe) -> Vec<HelpPart> {
         }
         (ProbeChange::OpenPort { port, .. }, _) => {
             let line = open_port(form, node, syntax, *port);
-            format!("Instead, just check that the port is open: `{}`.", syntax.shell(&line))
+            format!(
+                "Change the check so that it only tests whether the port is open: `{}`.",
+                syntax.shell(&line)
+            )
         }
         (ProbeChange::Variable { assignment, program }, _) => {
             let check = syntax.shell(&format!("{assignment} {program} …"));
@@ -135,7 +138,7 @@ fn tcp_socket(form: Form, old: OldTest, port: u16) -> String {
     };
 
     let advice = format!(
-        "Instead, just check that the port is open: replace `{old}` with `tcpSocket: {{port: {port}}}`"
+        "Change the check so that it only tests whether the port is open: replace `{old}` with `tcpSocket: {{port: {port}}}`"
     );
     match form {
         // A probe with two actions is refused.

@@ -3,11 +3,10 @@
 use crate::base::advice::assignments::Assignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::lookups::channels;
-use crate::base::lookups::size_limits::limit;
+use crate::base::lookups::size_limits::{DEFAULT_SOCKET_REQUEST, limit};
 use crate::base::prelude::*;
 
 const KEY: &str = "socket.request.max.bytes";
-const DEFAULT: i64 = 104_857_600;
 
 /// The first four bytes of a TLS handshake, read as the size of a request.
 const TLS_HELLO: i64 = 0x1603_0101;
@@ -28,12 +27,13 @@ fn oversized(node: &Node) -> Option<Finding> {
     let plain =
         listeners.iter().find(|l| channels::protocol(node, l.name).as_deref() == Some("PLAINTEXT"))?;
 
-    let advice = if limit(node, "message.max.bytes").is_some_and(|message| message.bytes < DEFAULT) {
-        Assignments::one(node, KEY, DEFAULT).advice()
-    } else {
-        format!("Set {KEY} below that size, and keep {} below {KEY}.", spelled(node, "message.max.bytes"))
-            .into()
-    };
+    let advice =
+        if limit(node, "message.max.bytes").is_some_and(|message| message.bytes < DEFAULT_SOCKET_REQUEST) {
+            Assignments::one(node, KEY, DEFAULT_SOCKET_REQUEST).advice()
+        } else {
+            format!("Set {KEY} below that size, and keep {} below {KEY}.", spelled(node, "message.max.bytes"))
+                .into()
+        };
 
     let message = format!("{KEY} is {}, so a TLS client can exhaust the memory of {node}", size(found.bytes));
     let finding = Finding::at(Code::KL411, setting.place(), message)

@@ -50,7 +50,7 @@ fn stale_disk(text: &str, report: &Report) -> String {
     // Only an error about meta.properties comes from the node whose directory is wrong.
     let node = logged_by(text, report).filter(|_| text.contains("meta.properties"));
     format!(
-        "Your files give every node the same fixed cluster id, so the data directory of {} was probably formatted earlier \
+        "With your files, every node gets the same fixed cluster id, so the data directory of {} was probably formatted earlier \
          with another id. Compare cluster.id in its meta.properties with your files. The directory may hold data, so read \
          the page of KL134 before you delete anything.",
         node.unwrap_or("a node")
@@ -99,8 +99,10 @@ fn is_ruled_out(rule: Code, report: &Report) -> bool {
     if rule.meta().breaks.is_empty() || report.diagnostics.iter().any(|finding| finding.code == rule) {
         return false;
     }
-    let mut clusters = report.clusters.iter().filter(|cluster| !cluster.nodes.is_empty());
-    clusters.all(|cluster| rule.meta().breaks.iter().all(|check| is_proven(*check, cluster)))
+    // Nodes that kraftlint takes for separate clusters may still reach each other, and nothing has compared those.
+    let clusters = Vec::from_iter(report.clusters.iter().filter(|cluster| !cluster.nodes.is_empty()));
+    let [cluster] = clusters.as_slice() else { return false };
+    rule.meta().breaks.iter().all(|check| is_proven(*check, cluster))
 }
 
 fn is_proven(check: FoundingCheck, cluster: &Cluster) -> bool {

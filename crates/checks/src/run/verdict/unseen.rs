@@ -49,7 +49,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
         |what, place, help| Some(if is_answered { Reason::Brief(what) } else { gap(what, place, help) });
 
     if let Some(node) = needed_without_replicas(roster) {
-        let what = format!("no pod or container runs for {node}, because it has 0 replicas");
+        let what = format!("{node} has 0 replicas, so no pod or container runs for it");
         return Some(gap(what, node.anchor, SCALE_UP.into()));
     }
 

@@ -14,15 +14,17 @@ pub(super) struct OtherUse<'m> {
 
 /// The listeners of `owner` that use `host`, and the bootstrap addresses of those listeners in the containers next to it.
 pub(super) fn find<'m>(cx: &Context<'m>, owner: &'m Node, host: &str) -> Vec<OtherUse<'m>> {
-    let (mut uses, mut ports) = (Vec::new(), Vec::new());
+    let mut uses = Vec::new();
     for AdvertisedListener { setting, listener, opened } in owner.advertised_listeners() {
         let Some(port) = listener.port().filter(|port| opened.port() == Some(*port)) else { continue };
         // Clients outside Docker may resolve the name to the machine that publishes the port.
-        if !is_named(listener.host, host) || !matches!(to_broker(cx.model, owner, port), Through::No) {
+        if !is_named(listener.host, host) || is_published(cx, owner, port) {
             continue;
         }
-        ports.push(port);
-        uses.push(in_listener(owner, setting, &listener));
+        if let Some(of_clients) = in_clients(cx, owner, host, port) {
+            uses.push(in_listener(owner, setting, &listener));
+            uses.extend(of_clients);
+        }
     }
 
     // Kafka cannot bind a listener to an unresolvable name, whoever connects to it.
@@ -32,17 +34,37 @@ pub(super) fn find<'m>(cx: &Context<'m>, owner: &'m Node, host: &str) -> Vec<Oth
         }
     }
 
-    for client in cx.model.clients.iter().filter(|client| has_same_names(cx, client, owner, host)) {
+    uses
+}
+
+fn is_published(cx: &Context<'_>, node: &Node, port: u16) -> bool {
+    let ports = cx.process_of(node).map(|process| process.instance.ports.as_slice()).unwrap_or_default();
+    ports.iter().any(|one| one.target.covers(port)) || !matches!(to_broker(cx.model, node, port), Through::No)
+}
+
+/// The bootstrap addresses that are `host:port`. `None` if one of their clients may resolve that name, so that it must stay.
+fn in_clients<'m>(cx: &Context<'m>, owner: &Node, host: &str, port: u16) -> Option<Vec<OtherUse<'m>>> {
+    let mut uses = Vec::new();
+    for client in cx.model.clients.iter() {
         for (key, value) in &client.bootstrap {
             for address in bootstrap_servers(value.slice()).into_iter().filter_map(|server| server.address) {
-                if is_named(address.host, host) && address.port().is_some_and(|port| ports.contains(&port)) {
+                if !is_named(address.host, host) || address.port() != Some(port) {
+                    continue;
+                }
+                if has_same_names(cx, client, owner, host) {
                     let setting = format!("{key} of {}", mention(&client.name));
                     uses.push(OtherUse { host: address.host, setting });
+                } else if is_in_same_project(client, owner) {
+                    return None;
                 }
             }
         }
     }
-    uses
+    Some(uses)
+}
+
+fn is_in_same_project(client: &Client, owner: &Node) -> bool {
+    client.process.zip(owner.process).is_some_and(|(own, theirs)| own.deployment == theirs.deployment)
 }
 
 /// The sentence of the help text that names the settings. `None` if there are none.
@@ -66,7 +88,7 @@ fn is_named(written: Slice<'_>, host: &str) -> bool {
 fn has_same_names(cx: &Context<'_>, client: &Client, owner: &Node, host: &str) -> bool {
     let Some((at, owner_at)) = client.process.zip(owner.process) else { return false };
     let Some((own, theirs)) = cx.model.process(at).zip(cx.model.process(owner_at)) else { return false };
-    at.deployment == owner_at.deployment
+    is_in_same_project(client, owner)
         && own.has_own_addresses()
         && own.instance.networks.iter().all(|network| theirs.instance.networks.contains(network))
         && !own.instance.extra_hosts.iter().any(|(name, _)| name.as_str().eq_ignore_ascii_case(host))

@@ -3,7 +3,9 @@
 mod rejection;
 
 use crate::base::lookups::client_limits::{DEFAULT_BUFFER, DEFAULT_REQUEST, MAX_REQUEST_SIZE};
-use crate::base::lookups::size_limits::{DEFAULT_LIMIT, MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES};
+use crate::base::lookups::size_limits::{
+    DEFAULT_LIMIT, DEFAULT_SOCKET_REQUEST, MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES,
+};
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use crate::rules::sizes::in_files::{self, BUFFER_MEMORY, Level, SizeLimit};
@@ -175,7 +177,13 @@ impl TooLarge {
         };
         let of_brokers =
             accepted.iter().filter(|limit| !is_topic(limit)).filter_map(|limit| limit.bytes).min();
-        format!("According to your files, the {who} {}.", size(of_brokers.unwrap_or(lowest)))
+        let text = format!("According to your files, the {who} {}.", size(of_brokers.unwrap_or(lowest)));
+        if sent > DEFAULT_SOCKET_REQUEST {
+            return format!(
+                "{text} Their socket.request.max.bytes (100 MiB by default) must also allow this message."
+            );
+        }
+        text
     }
 
     fn for_broker<'l>(&self, all: &'l [SizeLimit]) -> (Vec<&'l SizeLimit>, String) {
@@ -199,6 +207,13 @@ impl TooLarge {
             format!(
                 "If the topic sets {MAX_MESSAGE_BYTES}, set it to {}. Otherwise raise {MESSAGE_MAX_BYTES} \
                  (1 MiB by default) on every broker.",
+                self.target()
+            )
+        } else if self.0.size.is_none() && self.0.limit.is_none() {
+            format!(
+                "The producers in your files stay within these limits. If another producer sent the message, \
+                 raise the limit to {}. Otherwise the topic probably got a lower {MAX_MESSAGE_BYTES} elsewhere \
+                 (look it up with kafka-configs --describe), or the brokers were not restarted with these files.",
                 self.target()
             )
         } else {

@@ -41,6 +41,9 @@ const ERRORS: [&str; 3] = ["recordtoolargeexception", "messagesizetoolarge", "ms
 /// The producer's error up to its limit. People often cut off the rest.
 const SERIALIZED: &str = "byteswhenserialized";
 
+/// Old consumers raise the same exception for their own limit.
+const OF_CONSUMER: &str = "largerthanthefetchsize";
+
 const BEFORE_SIZE: [&str; 3] = ["themessageis", "batchsizeis", "maxmessagebytes:"];
 const BEFORE_LIMIT: [&str; 4] =
     ["whichislargerthan", "configuredvalueof", "configuredsizeof", "configuredmessagesizeof"];
@@ -60,6 +63,9 @@ impl Rejection {
     pub(in crate::run::log) fn at(lines: &[&str], number: usize) -> Option<Rejection> {
         let own = joined(lines.get(number..)?.iter().take(MOST_LINES));
         let text = own.to_ascii_lowercase().replace(char::is_whitespace, "");
+        if text.contains(OF_CONSUMER) {
+            return None;
+        }
         let (side, end) = side_in(&text)?;
 
         // The numbers of a later error must not be taken for those of this one.
@@ -70,9 +76,7 @@ impl Rejection {
         let size = BEFORE_SIZE.iter().find_map(|mark| number_after(text, mark));
         let limit = BEFORE_LIMIT.iter().find_map(|mark| number_after(text, mark));
 
-        // A client names the topic before the exception, in the same line or in the one above.
-        let before = joined(lines.get(number.saturating_sub(1)..=number)?.iter());
-        let mut rejection = Rejection { side, size, limit, topic: topic_in(&before) };
+        let mut rejection = Rejection { side, size, limit, topic: topic_at(lines, number) };
         match side {
             Side::Producer(_) => {
                 rejection.limit = limit.or_else(|| number_after(text, &format!(":{}>", size?)));
@@ -125,6 +129,16 @@ fn number_after(text: &str, mark: &str) -> Option<i64> {
 fn number_before(text: &str, mark: &str) -> Option<i64> {
     let (start, _) = text.split_once(mark)?;
     start.rsplit(|sign: char| !sign.is_ascii_digit()).next()?.parse().ok()
+}
+
+/// The topic that a client names before the exception: in the same line, or in an error in the line above.
+fn topic_at(lines: &[&str], number: usize) -> Option<String> {
+    let line = |number: usize| joined(lines.get(number).into_iter());
+    topic_in(&line(number)).or_else(|| {
+        let above = line(number.checked_sub(1)?);
+        let is_error = ["error", "exception", "fail"].iter().any(|word| above.to_lowercase().contains(word));
+        topic_in(&above).filter(|_| is_error)
+    })
 }
 
 /// The last topic that `text` names, as in `to topic orders` or `on topic-partition orders-0`.
