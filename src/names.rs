@@ -19,8 +19,7 @@ const UNNAMED: &str = "cluster";
 pub(crate) const OTHER_CLIENTS: &str = "clients that match no cluster here";
 
 /// In a sentence, a node or client with such a name needs its quotes.
-const COMMON_WORDS: [&str; 10] = [
-    "`a`",
+const COMMON_WORDS: [&str; 9] = [
     "`app`",
     "`broker`",
     "`client`",
@@ -31,6 +30,18 @@ const COMMON_WORDS: [&str; 10] = [
     "`producer`",
     "`server`",
 ];
+
+/// A name that is a single letter needs quotes too: `a` would be read as an article.
+const LETTERS: &str = "`a`b`c`d`e`f`g`h`i`j`k`l`m`n`o`p`q`r`s`t`u`v`w`x`y`z`";
+
+/// `name` in quotes, if it would be read as a word.
+fn quoted_if_word(name: &str) -> &str {
+    let letter = || LETTERS.get(LETTERS.find(name)?.checked_sub(1)?..)?.get(..3);
+    match name.as_bytes() {
+        [b'a'..=b'z'] => letter().unwrap_or(name),
+        _ => COMMON_WORDS.into_iter().find(|word| word.trim_matches('`') == name).unwrap_or(name),
+    }
+}
 
 /// The short names of the clusters of a report.
 pub(crate) struct ClusterNames<'r> {
@@ -273,8 +284,7 @@ impl<'r> Names<'r> {
 
     /// The same, in quotes if it would be read as a word.
     pub(crate) fn in_sentence<'a>(&'a self, name: &'a str) -> &'a str {
-        let short = self.get(name);
-        COMMON_WORDS.into_iter().find(|word| word.trim_matches('`') == short).unwrap_or(short)
+        quoted_if_word(self.get(name))
     }
 
     /// `vm1 (prod/vm1/kafka)`, so that a reader finds the name that settings use.
@@ -287,9 +297,14 @@ impl<'r> Names<'r> {
         renamed(text, |one| Mention { name: self.get(one.name), ..one })
     }
 
-    /// The same for the message or a label of `finding`.
+    /// Like [`Names::shorten`], but for prose: a name that would be read as a word gets quotes.
+    pub(crate) fn in_prose(&self, text: &str) -> String {
+        renamed(text, |one| Mention { name: self.in_sentence(one.name), ..one })
+    }
+
+    /// The message or a label of `finding`, with the names of [`Names::in_prose`].
     pub(crate) fn in_finding(&self, finding: &Diagnostic, text: &str) -> String {
-        renamed(layout::marked(finding, text), |one| Mention { name: self.in_sentence(one.name), ..one })
+        self.in_prose(layout::marked(finding, text))
     }
 }
 

@@ -95,7 +95,7 @@ mod tests {
         let finding = report.diagnostics.remove(0);
         let alike = places.clone().fold(finding.clone(), |finding, place| finding.related(place, "here"));
         report.diagnostics = vec![alike];
-        assert!(render(&report, Format::Full).contains("many.properties:6:1 and 594 more)\n"));
+        assert!(render(&report, Format::Full).contains("many.properties:6:1 and 594 more\n"));
 
         let different =
             places.fold(finding, |finding, place| finding.related(place, format!("at {}", place.start)));
@@ -142,8 +142,8 @@ error[KL130] cluster-id-mismatch: the ids differ
    :    - an id
    `----
   note: the same value is at a.properties:3:4, a.properties:5:4
-        a.properties:1:4: used here through ID
-        a.properties:4:4: an id
+  note: see also a.properties:1:4 (used here through ID)
+  note: see also a.properties:4:4 (an id)
 ";
         assert_eq!(render(&report, Format::Full), expected);
     }

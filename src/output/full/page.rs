@@ -65,7 +65,9 @@ impl<'v, 'r> Page<'v, 'r> {
         self.frames(finding, &places, names, out)?;
         let mut notes = self.notes(finding, &places, names);
         notes.extend(self.others(fault, names));
-        self.beside("note", notes.iter().flat_map(|note| self.wrap(note)), out)?;
+        for note in &notes {
+            self.beside("note", self.wrap(note), out)?;
+        }
         self.beside("help", self.once(finding, self.help(fault, names)).iter(), out)
     }
 
@@ -129,14 +131,7 @@ impl<'v, 'r> Page<'v, 'r> {
             all => notes.push(self.agreeing(finding, places, all, names)),
         }
         for (label, same) in places.notes.iter().take(MOST_NOTES) {
-            let (place, text) = (self.views.place(label.span), about(finding, &label.message, names));
-            let others =
-                if same.is_empty() { String::new() } else { format!(" (also at {})", self.places(same)) };
-            notes.push(if text.is_empty() {
-                format!("see also {place}{others}")
-            } else {
-                format!("{place}: {text}{others}")
-            });
+            notes.push(self.further_place(finding, label, same, names));
         }
         notes.dedup();
 
@@ -152,6 +147,25 @@ impl<'v, 'r> Page<'v, 'r> {
         notes
     }
 
+    /// The note for a `label` that has no frame, and for the labels that say the `same`.
+    fn further_place(
+        &self,
+        finding: &Diagnostic,
+        label: &Label,
+        same: &[&Label],
+        names: &Names<'_>,
+    ) -> String {
+        let (place, text) = (self.views.place(label.span), about(finding, &label.message, names));
+        let note = if text.is_empty() {
+            format!("see also {place}")
+        } else if starts_with_mention(layout::marked(finding, &label.message)) {
+            format!("{text} ({place})")
+        } else {
+            format!("see also {place} ({text})")
+        };
+        if same.is_empty() { note } else { format!("{note}; the same applies at {}", self.places(same)) }
+    }
+
     /// The `labels` that say the same as the line to compare with.
     fn agreeing(
         &self,
@@ -161,7 +175,7 @@ impl<'v, 'r> Page<'v, 'r> {
         names: &Names<'_>,
     ) -> String {
         let node_of = |label: &Label| {
-            Some(names.get(names_in(layout::marked(finding, &label.message)).next()?).to_owned())
+            Some(names.in_sentence(names_in(layout::marked(finding, &label.message)).next()?).to_owned())
         };
         // A label may only mark the name of a node. And if all nodes are at fault, it is the fault that they share.
         let text = |label: &Label| self.views.sources.text(label.span);
@@ -203,11 +217,13 @@ impl<'v, 'r> Page<'v, 'r> {
             return None;
         }
 
-        let node_of = |finding: &Diagnostic| Some(names.get(finding.nodes.first()?).to_owned());
+        let node_of = |finding: &Diagnostic| Some(names.in_sentence(finding.nodes.first()?).to_owned());
         let first_value = self.pen.value(fault.first);
         let place = |other: &&Diagnostic| {
             let (place, node) = (self.views.place(other.primary.span), node_of(other).unwrap_or_default());
-            let is_new = |value: &String| Some(value) != first_value.as_ref() && !node.ends_with(value);
+            let is_new = |value: &String| {
+                Some(value) != first_value.as_ref() && !node.trim_end_matches('`').ends_with(value)
+            };
             let subject = self.members.own_subject(fault.first, other).map(|name| plain(&name).into_owned());
             match subject.or_else(|| self.pen.value(other).filter(is_new)) {
                 Some(own) => format!("{place} ({own})"),

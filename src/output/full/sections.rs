@@ -99,7 +99,7 @@ impl<'r> Fault<'r> {
         let mut differing = others.filter(|other| seen.insert((other.nodes.first(), &other.help)));
         let mut likewise = Vec::new();
         for other in differing.by_ref().take(MOST_HELPS) {
-            let Some(node) = other.nodes.first().map(|name| plain(names.get(name))) else { continue };
+            let Some(node) = other.nodes.first().map(|name| plain(names.in_sentence(name))) else { continue };
             let mut own = own_help(self.first, other);
             if let Some(values) = own_values(self.first, &own) {
                 likewise.push(format!("{node} (with {values})"));
@@ -115,8 +115,12 @@ impl<'r> Fault<'r> {
             parts.push(HelpPart::Text("`--format json` has the advice for the other nodes.".to_owned()));
         }
 
-        for text in parts.iter_mut().flat_map(HelpPart::texts_mut) {
-            *text = plain(&names.shorten(text)).into_owned();
+        for part in &mut parts {
+            let is_prose = matches!(part, HelpPart::Text(_));
+            for text in part.texts_mut() {
+                let short = if is_prose { names.in_prose(text) } else { names.shorten(text) };
+                *text = plain(&short).into_owned();
+            }
         }
         parts
     }

@@ -179,7 +179,11 @@ impl<'r> Notes<'r> {
         let lead = if range.len() == 1 {
             "To check this, you".to_owned()
         } else {
-            format!("To check what is missing in {}, you", called(&numbers))
+            format!(
+                "To check the nodes that {} {} about, you",
+                called(&numbers),
+                if numbers.len() == 1 { "is" } else { "are" }
+            )
         };
         Some(format!("{lead} {}", can_copy(files.into_iter().max()?)))
     }

@@ -53,7 +53,7 @@ impl Verdict {
             problems.said.insert(Code::KL606);
             self.add(link);
             self.add_either("its image", "their images");
-            self.add(" can no longer be pulled (KL606)");
+            self.add(" can no longer be pulled (KL606), so every host needs a cached copy");
         } else if let Some(found) = Counts::of(standing.problems()).problems() {
             self.add(link);
             self.add_either("has ", "each has ");

@@ -38,7 +38,7 @@ const DOLLAR_IN_SHELL: &str = "In a script, keep it in single quotes.";
 
 const COMPOSE: Wording = Wording {
     variables: "under `environment`",
-    own_name: "the name of its service",
+    own_name: "its service name",
     alias: "`hostname` or a network alias",
     own_addresses: "write a service for each",
     host_network: "`network_mode: host`",

@@ -5,6 +5,7 @@
 use super::loopback_in_template::on_each_machine;
 use super::sent_astray::Callers;
 use super::{for_others, mixed_up, moved_port, only_exposed, only_inner_published, publish_fix};
+use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::listener_plan::second_listener;
 use crate::base::english::own_address;
 use crate::base::faults::misspelt_host;
@@ -181,14 +182,17 @@ impl<'m> Look<'_, 'm> {
         let has_peers = || self.cx.nodes(self.cx.cluster).filter(|node| node.is_broker()).nth(1).is_some();
         let advice = match port.published.map_or(own, |range| range.start) {
             _ if between && has_peers() => {
-                "The brokers also use this listener to reach each other. If they run on different hosts, \
-                 advertise the address of each host. If they share a Docker network, do not publish this \
-                 port, and add a separate listener for clients outside Docker."
-                    .to_owned()
+                format!(
+                    "If the brokers run on different hosts, put the address of each host into {}. If they \
+                     share a Docker network, keep {} for traffic between them, do not publish its port, and add \
+                     a separate listener for clients outside Docker.",
+                    spelled(node, "advertised.listeners"),
+                    advertised.listener.name
+                )
             }
             outer => format!(
                 "Advertise an address of the host, such as {}://localhost:{outer}. For clients in other \
-                 containers, add a second listener that advertises {}.",
+                 containers, give this broker a second listener that advertises {}.",
                 advertised.listener.name,
                 self.cx.wording(node.process).own_name
             ),
@@ -199,7 +203,7 @@ impl<'m> Look<'_, 'm> {
             .label("no host, so Kafka uses the container's hostname")
             .related_text(&port.text, "published for outside clients, which cannot resolve that hostname")
             .help(format!(
-                "A client connects to its bootstrap server first, then to the advertised address. {advice}"
+                "Clients outside Docker fail after their first connection, because they cannot resolve the container id. {advice}"
             ));
         Some(finding)
     }

@@ -63,13 +63,13 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         }
         Form::Chart(values) if values.is_empty() => unread(
             "chart",
-            "this Helm chart was not rendered, so its templates were not checked",
+            "this Helm chart was not rendered, so the manifests that it produces were not checked",
             RENDER_CHART.into(),
         ),
         Form::Chart(values) => unread(
             "chart",
             &format!(
-                "this Helm chart was not rendered, so its templates were not checked with {}",
+                "this Helm chart was not rendered, so the manifests that it produces with {} were not checked",
                 join_names(values)
             ),
             RENDER_CHART.into(),
@@ -138,8 +138,8 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         ),
         Form::Pod => unread(
             "image",
-            "this looks like a Kafka node, but it was not checked, because kraftlint cannot tell which \
-             settings its image adds",
+            "this looks like a Kafka node, but it was not checked: kraftlint does not know how this \
+             container image configures Kafka",
             FINISHED_FILE,
         ),
         Form::ManyPods(most) => {

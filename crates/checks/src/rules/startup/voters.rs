@@ -177,7 +177,7 @@ fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<
                 .advice_after("It also has the address and the listener of that voter, so"),
             false if owner.is_some() => "Give it an unused id.".into(),
             false => format!(
-                "Give it an unused id. If it is meant to be voter {id}, set process.roles=broker,controller instead."
+                "Give it an unused id. If no other node has id {id} and this one should be a controller, set process.roles=broker,controller instead."
             )
             .into(),
         };

@@ -274,8 +274,8 @@ fn whoever_leads(
     if out.len() < roster.nodes.len()
         && let Some(in_use) = faults.iter().find(|fault| fault.spoils_rest(out))
     {
-        let will = if in_use.is_certain { "will" } else { "may" };
-        why += &format!("; the rest {will} not be usable, since {}", in_use.describe(roster));
+        let lead = if in_use.is_certain { "in addition," } else { "in addition, it is possible that" };
+        why += &format!("; {lead} {}", in_use.describe(roster));
     }
     Some(match worst.ending {
         Ending::Fails(_) => (Fate::Partly, Reason::Outcome(format!("{why}; worse, {}", worst.describe()))),

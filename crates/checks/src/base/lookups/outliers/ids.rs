@@ -161,7 +161,7 @@ impl<'a, 'm> Ids<'a, 'm> {
         let reason = if seat.by_address() || seat.by_id {
             format!("The {name} expects {node} to have id {id}")
         } else if seat.by_number {
-            format!("The number in the name of {node} matches id {id} in the {name}")
+            format!("Based on its name, {node} should have id {id}")
         } else {
             format!("The only id in the {name} that is left for {node} is {id}")
         };

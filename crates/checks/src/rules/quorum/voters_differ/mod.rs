@@ -161,7 +161,7 @@ fn why_it_fails(mismatch: &Mismatch<'_>) -> &'static str {
         return "A node with the wrong host or port for a voter cannot join while that voter is the leader.";
     }
     if mismatch.differences.iter().any(|difference| matches!(difference, Difference::Missing(_))) {
-        return "A node cannot join the cluster while the leader is a voter that it does not list.";
+        return "Every node needs the complete voter list: if the elected leader is missing from it, the node cannot join.";
     }
     "Each node counts votes and looks for the leader using its own list, so the lists must match."
 }

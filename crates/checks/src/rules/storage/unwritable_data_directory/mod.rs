@@ -258,7 +258,9 @@ fn if_only_on_host(deployment: &Deployment) -> String {
     } else {
         "add the comment `# kraftlint: ignore[KL306] exists on the host` above the marked line"
     };
-    format!("If the folder only exists on the host, {how} to silence this warning in CI.")
+    format!(
+        "If the folder already exists on the host but is not in the repository, {how} to silence this warning in CI."
+    )
 }
 
 fn advice(fault: &Fault<'_>, target: &str, source: &str) -> Advice {
