@@ -69,7 +69,7 @@ pub(crate) fn add_doubts(reader: &Reader<'_>, model: &mut Model) {
             .filter(|guess| guess.workload.is_none() || guess.workload.as_deref() == service);
         doubts.add_all(own.cloned().collect(), [Target::Node(node.at)]);
         if caveat.extent == Extent::Unsure {
-            let text = format!("This assumes that all settings of {node} are shown.");
+            let text = format!("kraftlint assumes that all settings of {node} are shown.");
             doubts.add(Doubt::assumed(About::WholeFile(node.at), text), [Target::Node(node.at)]);
         }
 

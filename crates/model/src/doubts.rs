@@ -69,7 +69,7 @@ pub enum Cause {
     Firewall,
     /// A policy of a network plugin or a service mesh.
     Policy,
-    /// Loading has chosen one reading. The text says which, and how to settle it: `This assumes that …`.
+    /// Loading has chosen one reading. The text says which, and how to settle it: `kraftlint assumes that …`.
     Assumption(String),
 }
 

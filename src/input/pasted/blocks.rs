@@ -11,7 +11,7 @@ use engine::report::Report;
 use engine::rules::log::faults_in;
 
 const GUESS: &str =
-    "This assumes that each file starts where its keys repeat. Put an empty line between the files.";
+    "kraftlint assumes that each file starts where its keys repeat. Put an empty line between the files.";
 
 /// The pieces of a text, before it is known which of them belong together.
 pub(super) struct Found<'t> {

@@ -26,8 +26,10 @@ pub(super) fn cast_doubt(pieces: &mut [Piece<'_>]) {
                 true if is_alone => About::Placed,
                 true => continue,
             };
-            let guess =
-                format!("This assumes that the node does not get {key} from {}.", places(&[change.bounds()]));
+            let guess = format!(
+                "kraftlint assumes that the node does not get {key} from {}.",
+                places(&[change.bounds()])
+            );
             file.caveat.guesses.push(Doubt::assumed(about, guess).subject(Some(key)));
         }
     }

@@ -162,7 +162,7 @@ pub(super) fn borrow(pieces: &mut [Piece<'_>]) {
             Vec::from_iter(lines.filter(|line| is_shared(line.key()) && !line.is_continued()).copied());
 
         let guess = format!(
-            "This assumes that the node in {} has its other settings from {}.",
+            "kraftlint assumes that the node in {} has its other settings from {}.",
             places(&[piece.bounds()]),
             places(&[base.bounds()])
         );

@@ -65,7 +65,7 @@ pub(super) fn choose(pieces: &mut Vec<Piece<'_>>) {
 
     let nodes = pieces.iter().filter(|piece| piece.is_node()).count();
     for script in pieces.iter_mut().filter(|piece| may_format_again(piece, nodes)) {
-        let guess = "This assumes that no format command replaces an earlier one.";
+        let guess = "kraftlint assumes that no format command replaces an earlier one.";
         script.caveat.guesses.push(Doubt::assumed(About::Placed, guess).subject(Some("cluster.id")));
     }
 }

@@ -152,7 +152,7 @@ impl<'t> Piece<'t> {
         self.settings.extend(change.settings.clone());
 
         let (own, later) = (places(&[self.bounds()]), places(&[change.bounds()]));
-        let guess = format!("This assumes that the node in {own} is changed by {later}.");
+        let guess = format!("kraftlint assumes that the node in {own} is changed by {later}.");
         self.caveat.guesses.push(Doubt::assumed(About::Placed, guess));
     }
 

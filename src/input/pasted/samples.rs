@@ -61,7 +61,7 @@ impl<'t> Samples<'t> {
             // What the text writes out is no guess, so each doubt is about one key.
             for (key, _) in &piece.from_sample {
                 let guess = format!(
-                    "This assumes that the node in {} has its other settings from Kafka's sample file.",
+                    "kraftlint assumes that the node in {} has its other settings from Kafka's sample file.",
                     places(&[piece.bounds()])
                 );
                 piece.caveat.guesses.push(Doubt::assumed(About::Placed, guess).subject(Some(key)));

@@ -34,7 +34,8 @@ pub(super) fn are_for(file: &Piece<'_>, piece: &Piece<'_>) -> bool {
 }
 
 pub(super) fn add<'t>(file: &mut Piece<'t>, piece: &Piece<'t>) {
-    let guess = format!("This assumes that {} belong to the compose file above.", places(&[piece.bounds()]));
+    let guess =
+        format!("kraftlint assumes that {} belong to the compose file above.", places(&[piece.bounds()]));
     let doubts = names(piece).map(|name| Doubt::assumed(About::Placed, &guess).workload(Some(name)));
     file.caveat.guesses.extend(doubts);
     // Their volumes and networks may not be declared.

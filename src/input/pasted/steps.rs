@@ -67,8 +67,10 @@ fn carry_over(node: &Node<'_>, later: &[Node<'_>], pieces: &mut [Piece<'_>]) {
         piece.apply(change);
         change.left_out = Some(format!("except as a change to {}", node.place));
     } else if let Some(piece) = pieces.get_mut(node.at).filter(|_| only_changes) {
-        let guess =
-            format!("This assumes that the node in {} runs at the same time as those below.", node.place);
+        let guess = format!(
+            "kraftlint assumes that the node in {} runs at the same time as those below.",
+            node.place
+        );
         piece.caveat.guesses.push(Doubt::assumed(About::OneCluster, guess));
     }
 }

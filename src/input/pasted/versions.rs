@@ -113,7 +113,7 @@ fn settle(twins: &[&Node<'_>], all: &[Node<'_>], pieces: &mut [Piece<'_>]) {
             }
             Some((Relation::Copy, other)) => {
                 let guess = format!(
-                    "This assumes that {} and {} are the files of two nodes.",
+                    "kraftlint assumes that {} and {} are the files of two nodes.",
                     node.place, other.place
                 );
                 piece.caveat.guesses.push(Doubt::assumed(About::OneCluster, guess));

@@ -203,9 +203,10 @@ impl Writer<'_, '_> {
         let differs = |own: &Gap| own.cause.replace('`', "") != reason.replace('`', "");
         let adds_something = gap < self.gaps.reported && self.gaps.all.get(gap).is_some_and(differs);
         match self.other_file(gap) {
-            Some(file) => {
-                Row::new(Grade::Unknown, format!("{NOT_CHECKED}, because of {}", path::file_name(&file)))
-            }
+            Some(file) => Row::new(
+                Grade::Unknown,
+                format!("{NOT_CHECKED}, because {} may change the settings", path::file_name(&file)),
+            ),
             None if adds_something && self.depth == Depth::Everything => {
                 gap_row(format!("{NOT_CHECKED}: {reason}"), vec![gap])
             }

@@ -174,9 +174,12 @@ impl<'p> Problems<'p> {
         }
         if finding.severity == Severity::Info {
             let is_test_data = layout::options(finding).any(|option| option == ProgramOption::Folder);
-            let why =
-                if is_test_data { " because the file is test data" } else { ", so add --hints for details" };
-            return format!("{message}; this is only a hint{why}");
+            let why = if is_test_data {
+                " because the file is test data"
+            } else {
+                "; add --hints to see why, and what to do"
+            };
+            return format!("{message}. This does not fail the run{why}");
         }
 
         let same = self.standing.problems().filter(|fault| fault.first.code == finding.code);

@@ -69,7 +69,7 @@ impl Totals {
         let found = match self.counts.problems() {
             Some(problems) => format!("Found {problems} in {scope}."),
             None if self.has_bad_cluster => format!(
-                "No errors or warnings to report in {scope}. The problem above does not fail the run, because its finding is only a hint or is ignored."
+                "No errors or warnings to report in {scope}. The problem above still exists, but hints and ignored findings do not fail the run."
             ),
             None if self.is_unchecked => {
                 format!("kraftlint read {files}, but could not run any of its six cluster checks.")

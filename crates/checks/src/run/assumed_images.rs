@@ -66,6 +66,9 @@ fn set_vendors(model: &mut Model, nodes: &[(NodeRef, &str)], is_vendors: bool) {
 fn as_guess(mut finding: Finding, condition: &str) -> Finding {
     (finding.is_guessed, finding.refused_in) = (true, VersionSet::NONE);
     finding.fixes.clear();
-    finding.lower(Severity::Info, format!("This assumes that {condition}, and adds no settings of its own."));
+    finding.lower(
+        Severity::Info,
+        format!("kraftlint assumes that {condition}, and adds no settings of its own."),
+    );
     finding
 }

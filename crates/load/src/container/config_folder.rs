@@ -33,7 +33,7 @@ pub(super) fn assume_no_file(reader: &mut Reader<'_>, node: &mut Node, mount: &M
         Some(gap(place, format!("a server.properties in {folder} would replace its variables")));
 
     let assumption = format!(
-        "This assumes that {folder} has no server.properties; with one, the image ignores these variables."
+        "kraftlint assumes that {folder} has no server.properties; with one, the image ignores these variables."
     );
     reader.assumed.provisional.entry(process).or_default().push(Provisional {
         file: None,

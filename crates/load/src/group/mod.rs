@@ -24,11 +24,11 @@ use model::doubts::{About, Doubt, Target};
 use model::unused_files::may_all_be_unused;
 use model::{Cluster, Clusters};
 
-const SIDE_BY_SIDE: &str = "This assumes that the nodes are one cluster, because they are defined next to each other. If they are not, \
-    give each cluster a [[cluster]] in kraftlint.toml.";
+const SIDE_BY_SIDE: &str = "kraftlint assumes that the nodes are one cluster, because they are defined next to each other. If they are not, \
+    add a [[cluster]] section for each cluster to kraftlint.toml.";
 
-const SAME_VOTER: &str = "This assumes that the nodes are one cluster, because their files list the same voter. If they \
-    are not, give each cluster a [[cluster]] in kraftlint.toml.";
+const SAME_VOTER: &str = "kraftlint assumes that the nodes are one cluster, because their voter lists overlap. If they \
+    are not, add a [[cluster]] section for each cluster to kraftlint.toml.";
 
 /// Groups the nodes into clusters, and gives each cluster its clients, topics and the format commands of `scripts`.
 pub(crate) fn clusters(
@@ -91,7 +91,7 @@ fn assume_copies_run(sources: &Sources, model: &mut Model, selected: &Selected) 
     let copies = model.nodes.iter().filter(|node| selected.assumed.contains(&node.anchor.file));
     for (node, file) in Vec::from_iter(copies.map(|node| (node.at, node.anchor.file))) {
         let text = format!(
-            "This assumes that {} configures a separate node. If it is only a backup, skip it with --exclude.",
+            "kraftlint assumes that {} configures a separate node. If it is only a backup, skip it with --exclude.",
             path::file_name(sources.name(file))
         );
         let inferred = Inferred::of_mut(model);

@@ -289,11 +289,11 @@ fn is_named_after_other_voter(file: &Server, is_other: impl Fn(&str) -> bool) ->
 }
 
 fn unused_copy(model: &Model, file: &Server, container: &Node) -> Verdict {
-    let mut what = format!("an unused copy of the settings of the container {}", container.name);
+    let mut what = format!("an unused copy of the settings of the container `{}`", container.name);
     let keys = differing_keys(&file.node, container);
     if let Some((last, others)) = keys.split_last() {
         let listed = if others.is_empty() { String::new() } else { format!("{} and ", others.join(", ")) };
-        what.push_str(&format!(", but it differs in {listed}{last}"));
+        what.push_str(&format!(" (it differs in {listed}{last})"));
     }
     Verdict::Copy { what, contradictions: find_contradictions(model, file, container) }
 }

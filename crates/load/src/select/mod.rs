@@ -127,7 +127,7 @@ impl Selected {
         for file in files {
             let name = path::file_name(sources.name(file));
             let text = format!(
-                "This assumes that a node uses {name}. If the file is unused, skip it with --exclude."
+                "kraftlint assumes that a node uses {name}. If the file is unused, skip it with --exclude."
             );
             let doubts = &mut Inferred::of_mut(model).doubts;
             if self.excerpts.contains(&file) && self.in_second_cluster.contains(&file) {

@@ -26,6 +26,6 @@ pub(crate) struct Provisional {
     pub(crate) file: Option<FileId>,
     /// The `env_file` or the mount that leads to the unread file.
     pub(crate) place: Span,
-    /// `This assumes that …`
+    /// `kraftlint assumes that …`
     pub(crate) assumption: String,
 }

@@ -192,7 +192,7 @@ impl<'s> KnownStarts<'s> {
             Effect::Replaces { file, .. } => (About::AsWritten, format!("{file} sets it")),
         };
         let text =
-            format!("This assumes that {name} keeps this value, but {why}. Pass its value with --env.");
+            format!("kraftlint assumes that {name} keeps this value, but {why}. Pass its value with --env.");
         Some(Doubt::assumed(about, text))
     }
 }
@@ -200,7 +200,7 @@ impl<'s> KnownStarts<'s> {
 /// The doubt about a value that people probably use, although each known start replaces it.
 pub(crate) fn replaced_by(name: &str, file: &str) -> Doubt {
     let text = format!(
-        "This assumes that someone also starts the project with this value of {name}, although {file} sets another. If nobody does, remove the value."
+        "kraftlint assumes that someone also starts the project with this value of {name}, although {file} sets another. If nobody does, remove the value."
     );
     Doubt::assumed(About::Replaced, text)
 }

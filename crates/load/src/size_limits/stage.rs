@@ -461,7 +461,10 @@ fn loose(mention: &Mention) -> LooseLimit {
 
 fn takes_effect(mention: &Mention) -> Doubt {
     let key = mention.name.identifier();
-    Doubt::assumed(About::Together, format!("This assumes that a Kafka producer uses this value of {key}."))
+    Doubt::assumed(
+        About::Together,
+        format!("kraftlint assumes that a Kafka producer uses this value of {key}."),
+    )
 }
 
 fn producer(program: &Program, mention: &Mention, size: &Size, reach: Reach) -> LikelyProducer {

@@ -45,6 +45,6 @@ fn expect(number: usize, files: &str, status: &str, c: &mut Complaints) {
     c.equal("findings", &usize::from(status == "broken"), &found.len());
     for finding in found {
         c.equal("severity", &Some("warning"), &finding["severity"].as_str());
-        c.has(finding["help"].as_str().unwrap(), &["This assumes that"]);
+        c.has(finding["help"].as_str().unwrap(), &["kraftlint assumes that"]);
     }
 }

@@ -98,7 +98,7 @@ fn excerpts() -> Vec<Trial> {
             fenced(&[&one, &two, &short(&three)]),
             3,
             "warning KL210 22:1",
-            "This assumes",
+            "kraftlint assumes",
         ),
         case("an example", fenced(&[&one, &two, &three, example]), 3, "", "left out lines 30-32"),
         case(
@@ -159,7 +159,13 @@ fn versions() -> Vec<Trial> {
             "",
         ),
         case("a copy", fenced(&[&one, &two, &two]), 3, "warning KL101 21:9", "the files of two nodes"),
-        case("one for each voter", fenced(&[&one, &two, &tuned]), 3, "warning KL101 21:9", "This assumes"),
+        case(
+            "one for each voter",
+            fenced(&[&one, &two, &tuned]),
+            3,
+            "warning KL101 21:9",
+            "kraftlint assumes",
+        ),
         case("a quoted file", fenced(&[&one, &two, &three, &one]), 3, "", "another version"),
         case("a migration", fenced(&["broker.id=1\nzookeeper.connect=z:2181\n", migrating, &one]), 3, "", ""),
         case("one file with two ids", format!("node.id=5\n{one}"), 1, "warning KL005 2:1", ""),

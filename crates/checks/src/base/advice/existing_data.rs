@@ -24,11 +24,11 @@ const KEEP_IDS_AND_VOTERS: &str =
 pub(crate) const COPY_DATA: Caution = Caution::procedure(
     "If the node already has data, this change can lose that data",
     None,
-    "If the node has data, first stop it (without removing it) and copy the data to the new location, \
-     unless that already has data too.",
+    "If the node has data, first stop it (without removing it) and copy the data to the new location. \
+     Do not overwrite data that is already there.",
 );
-const MAY_MOVE: &str = "If this moves the directory of a node that has data, first stop the node and copy the data to the new \
-     location, unless that already has data too.";
+const MAY_MOVE: &str = "If this change moves a directory that has data, first stop the node and copy the data to the new \
+     location. Do not overwrite data that is already there.";
 const MIGRATE: &str = "If the broker has data from ZooKeeper mode, first migrate it with Kafka 3.9: otherwise it loses all topics.";
 pub(crate) const KEEP_NODE_ID: &str = "If the node already has data, check its meta.properties first: it only starts with the id that is recorded there.";
 const KEEP_CLUSTER_ID: &str = "If a node already has data, use the cluster.id from its meta.properties.";

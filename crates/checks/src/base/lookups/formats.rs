@@ -6,7 +6,7 @@ use knowledge::script::Format;
 use model::scripted::Scripted;
 
 const ASSUMPTION: &str =
-    "This assumes that the script formats every node that has no format command of its own.";
+    "kraftlint assumes that the script formats every node that has no format command of its own.";
 
 /// Findings about these must pass through [`name_assumption`].
 pub(crate) fn likely<'m>(model: &'m Model, node: &'m Node) -> &'m [Format] {

@@ -95,6 +95,6 @@ fn values_of(cx: &Context<'_>, node: &Node) -> String {
 pub(crate) fn instead_of_variables(cx: &Context<'_>, node: &Node) -> Option<&'static str> {
     (Form::of(cx, node) == Form::BitnamiValues).then_some(
         "Kafka never sees these variables, because the chart mounts a file that it generates from its \
-         values. Replace them with settings.",
+         values. Write them as server.properties lines instead.",
     )
 }

@@ -30,7 +30,9 @@ fn finding(cx: &WholeRun<'_>, code: Code, contradiction: &Contradiction) -> Opti
     let file = cx.sources.name(of_copy.span().file);
     let (name, what) = (path::file_name(file), if *key == "listeners" { "controller port" } else { key });
 
-    let message = format!("{name} has the same address as the container {container}, but a different {what}");
+    let message = format!(
+        "{name} seems to describe the same node as the container {container}, but has a different {what}"
+    );
     let mut finding = Finding::at(code, of_copy.slice().trim(), message)
         .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)

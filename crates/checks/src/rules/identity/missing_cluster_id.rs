@@ -151,7 +151,7 @@ fn formatted_twice(node: &Node, id: &ClusterId) -> Finding {
     .related(id.span, "not the id that the image uses")
     .effect(Effect::RefusesStart, Some(RefusedBy::Image))
     .help(format!(
-        "The image formats the directories too, and the container stops because the two ids \
+        "The image also formats the directories, with an id of its own, so the container stops: the ids \
             differ. Set {name}, and remove your own format command."
     ))
 }
@@ -186,7 +186,7 @@ fn copy_from_others(cx: &OneCluster<'_>, lacking: &[&Node]) -> Option<String> {
 fn with_misnamed(node: &Node, finding: Finding) -> Finding {
     let others = cluster_id::OTHER_VARIABLES.iter().filter_map(|name| node.variable(name));
     others.fold(finding, |finding, (name, _)| {
-        finding.related_text(name, "the image does not read the id from this variable")
+        finding.related_text(name, format!("the image does not read the id from {name}"))
     })
 }
 

@@ -28,7 +28,7 @@ fn in_shared_script(cx: &OneCluster<'_>) -> Option<Finding> {
         .key("cluster.id");
     if let Some(word) = &drawn.narrowed_by {
         finding = finding.advise(format!(
-            "This assumes that each host runs the script, although \"{word}\" in its path suggests otherwise."
+            "kraftlint assumes that each host runs the script, although \"{word}\" in its path suggests otherwise."
         ));
         if drawn.is_standalone {
             finding = finding.severity(Severity::Info);

@@ -174,7 +174,7 @@ fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<
         let meant = if has_no_clients { "controller" } else { "broker,controller" };
         let advice = match lacks_role {
             true => Assignments::one(node, "process.roles", meant)
-                .advice_after("It also has the address and the listener of that voter, so"),
+                .advice_after("Its address and its controller listener show that this node is meant to be that voter, so"),
             false if owner.is_some() => "Give it an unused id.".into(),
             false => format!(
                 "Give it an unused id. If no other node has id {id} and this one should be a controller, set process.roles=broker,controller instead."

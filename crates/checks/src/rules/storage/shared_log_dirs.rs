@@ -127,11 +127,11 @@ fn finding(cx: &OneCluster<'_>, users: &[User<'_>]) -> Option<Finding> {
         .key("log.dirs");
     if node.process.is_none() && !is_one_machine(node, first) {
         let assumption =
-            "This assumes that the nodes run on one machine, because they have the same address.";
+            "kraftlint assumes that the nodes run on one machine, because they have the same address.";
         finding = finding.severity(Severity::Warning).advise(assumption);
     } else if node.process.is_none() && node.host.is_none() && node.run_volumes.is_empty() {
         // Containers on the host's network share its address, but not its disk.
-        finding = finding.advise("This assumes that the nodes share one file system.");
+        finding = finding.advise("kraftlint assumes that the nodes share one file system.");
         finding.condition = Some("the nodes share one file system");
     }
     Some(users.iter().fold(finding, |finding, (node, dir)| {

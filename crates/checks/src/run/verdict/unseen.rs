@@ -57,10 +57,13 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
     let hidden =
         Vec::from_iter(roster.nodes.iter().filter(|node| lacks_mode || has_hidden_settings(cx.model, node)));
     if let Some(node) = hidden.first() {
-        let names = join_names(&distinct(hidden.iter().map(ToString::to_string)));
-        let noun = if hidden.len() == 1 { "" } else { "the nodes " };
+        let names = distinct(hidden.iter().map(ToString::to_string));
+        let whose = match names.len() {
+            0..=3 => join_names(&names),
+            many => format!("{many} nodes"),
+        };
         let (why, place, help) = first_hidden(cx, node);
-        return shared_gap(format!("some settings are not known for {noun}{names}: {why}"), place, help);
+        return shared_gap(format!("some settings are not known for {whose}: {why}"), place, help);
     }
     if !roster.cluster.complete && !roster.cluster.declared {
         return shared_gap(

@@ -5,7 +5,7 @@ use crate::run::variants::stages::stage_of;
 use model::stage::Stages;
 use reading::compose::Basis;
 
-const UNUSED_VALUE: &str = "Every start command that kraftlint found overrides this value. This assumes that you also run the \
+const UNUSED_VALUE: &str = "Every start command that kraftlint found overrides this value. This finding assumes that you also run the \
      cluster without an override; if not, there is nothing to do.";
 
 /// Makes warnings of the errors about a change that only such a start has.

@@ -54,14 +54,14 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
                     About::AsWritten
                 },
                 format!(
-                    "This assumes that {} is also started on its own, although kraftlint found no command \
+                    "kraftlint assumes that {} is also started on its own, although kraftlint found no command \
                      that does so. {SETTLE}",
                     stage.title
                 ),
             ),
             (Basis::Plain, _) if count == 1 => (
                 About::AsWritten,
-                "This assumes that the project is also started without the variables that its start commands set."
+                "kraftlint assumes that the project is also started without the variables that its start commands set."
                     .to_owned(),
             ),
             (_, Some(file)) => {
@@ -69,14 +69,14 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
                 (
                     About::Together,
                     format!(
-                        "This assumes that {file} is used with {}, and not only in another environment.",
+                        "kraftlint assumes that {file} is used with {}, and not only in another environment.",
                         stage.title
                     ),
                 )
             }
             (Basis::Rival, _) if siblings.get(&stages.first_cluster(at)) > Some(&count) => (
                 About::Placed,
-                format!("This assumes that Compose is run with {} and no other override file. {SETTLE}", stage.title),
+                format!("kraftlint assumes that Compose is run with {} and no other override file. {SETTLE}", stage.title),
             ),
             _ => continue,
         };

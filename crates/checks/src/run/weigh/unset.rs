@@ -25,7 +25,7 @@ pub(super) fn in_doubt(finding: &Finding, cx: &Context<'_>) -> Option<Doubt> {
         let program = Program::Node(node.at);
         if lacks(program, key, cx.model) {
             let file = path::file_name(cx.sources.name(cx.sources.origin(doubt.place?).file));
-            let text = format!("This assumes that {key} stays unset, but {file} may set it.");
+            let text = format!("kraftlint assumes that {key} stays unset, but {file} may set it.");
             return Some(Doubt::assumed(About::AllSettings(program), text));
         }
     }

@@ -14,7 +14,7 @@ pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts
 
     let Some(command) = model::commands::all(model).find(|one| applies_cluster_by_url(one)) else { return };
     let text = format!(
-        "This assumes that the client uses this cluster, although {} also deploys one from a URL.",
+        "kraftlint assumes that the client uses this cluster, although {} also deploys one from a URL.",
         path::file_name(search.reader.sources.name(command.span.file))
     );
     doubts.add(Doubt::assumed(About::Together, text), in_other_folders(search, clusters));
@@ -53,7 +53,8 @@ fn aliases(model: &Model, client: &Client, doubts: &mut Doubts) {
         let mut hosts = grouping::servers(servers).into_iter().filter_map(|(host, _)| host);
         let Some(host) = hosts.find(|host| may_be_alias(model, host)) else { continue };
 
-        let text = format!("This assumes that {host} is not an alias or a load balancer for the brokers.");
+        let text =
+            format!("kraftlint assumes that {host} is not an alias or a load balancer for the brokers.");
         doubts.add(Doubt::assumed(About::Together, text), [Target::Text(servers.place())]);
     }
 }

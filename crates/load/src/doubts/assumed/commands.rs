@@ -36,7 +36,7 @@ pub(super) fn find(search: &Search<'_>, budget: &Budget, doubts: &mut Doubts) {
     for (variable, rest) in switches {
         if budget.spend(search.reader.sources.ids().count() * 4) && !is_set(search, &variable) {
             let text = format!(
-                "This assumes that the command runs. The script ends early without {variable}, which no file sets."
+                "kraftlint assumes that the command runs. The script ends early without {variable}, which no file sets."
             );
             doubts.add(Doubt::assumed(About::AsWritten, text), [Target::Text(rest)]);
         }
@@ -55,7 +55,8 @@ fn is_set(search: &Search<'_>, name: &str) -> bool {
 }
 
 fn never_called(function: &str) -> Doubt {
-    let text = format!("This assumes that the command runs, but the function {function} is never called.");
+    let text =
+        format!("kraftlint assumes that the command runs, but the function {function} is never called.");
     Doubt::assumed(About::AsWritten, text)
 }
 
@@ -87,7 +88,8 @@ fn files_of_idle_tools(model: &Model, idle: &HashSet<Span>, doubts: &mut Doubts)
     }
 
     let unused = is_used.into_iter().filter(|(_, is_used)| !is_used).map(|(file, _)| Target::File(file));
-    let text = "This assumes that the file is used, but it is only read by a function that is never called.";
+    let text =
+        "kraftlint assumes that the file is used, but it is only read by a function that is never called.";
     doubts.add(Doubt::assumed(About::AsWritten, text), unused);
 }
 

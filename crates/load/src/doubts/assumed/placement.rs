@@ -19,7 +19,7 @@ pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
             && assumed.rewritten.contains(&(node.process, node.anchor))
         {
             doubts.add(Cause::OtherTool.may_change(Aspect::Settings, gap.span), [Target::Node(node.at)]);
-            let text = "This assumes that the container's start command, which kraftlint cannot analyse, does not change this setting.";
+            let text = "kraftlint assumes that the container's start command, which kraftlint cannot analyse, does not change this setting.";
             let written = node
                 .settings
                 .iter()
@@ -30,7 +30,7 @@ pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
             doubts.add(Doubt::assumed(About::Placed, text), places.map(Target::Text));
         }
         if let Some(file) = node.process.and_then(|at| assumed.mounts.get(&at)) {
-            let text = format!("This assumes that the mounted host path refers to {file}.");
+            let text = format!("kraftlint assumes that the mounted host path refers to {file}.");
             doubts.add(Doubt::assumed(About::Placed, text), [Target::Node(node.at)]);
         }
     }

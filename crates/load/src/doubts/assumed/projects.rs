@@ -15,7 +15,7 @@ pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
         let names =
             Vec::from_iter(project.files.iter().map(|file| path::file_name(reader.sources.name(*file))));
         let text = format!(
-            "This assumes that Compose merges these files in this order: {}. If it does not, pass the files with -f, or list them in a [[project]] in kraftlint.toml.",
+            "kraftlint assumes that Compose merges these files in this order: {}. If it does not, pass the files with -f, or list them in a [[project]] in kraftlint.toml.",
             names.join(", ")
         );
         doubts.add(

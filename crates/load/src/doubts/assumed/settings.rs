@@ -43,7 +43,7 @@ pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts
 }
 
 pub(super) fn no_others(program: Program, name: &str, why: &str) -> Doubt {
-    let text = format!("This assumes that {name} has no other settings, but {why}.");
+    let text = format!("kraftlint assumes that {name} has no other settings, but {why}.");
     Doubt::assumed(About::AllSettings(program), text)
 }
 
@@ -84,7 +84,7 @@ fn place_in_cluster(node: &Node, why: &str, doubts: &mut Doubts) {
     let is_placed = has("process.roles") && quorum::list(node).is_some() || has("zookeeper.connect");
     if node.process.is_some() && !is_placed {
         let text = format!(
-            "This assumes that {node} is in this cluster. Its roles or controllers are unknown: {why}."
+            "kraftlint assumes that {node} is in this cluster. Its roles or controllers are unknown: {why}."
         );
         doubts.add(Doubt::assumed(About::OneCluster, text), [Target::Node(node.at)]);
     }
@@ -103,7 +103,8 @@ fn own_addresses(model: &Model, cluster: &Cluster, doubts: &mut Doubts) {
             && node.settings.get("advertised.listeners").is_none()
             && let Some(why) = unseen_by_node(model, node)
         {
-            let text = format!("This assumes that {node} is in this cluster. Its address is unknown: {why}.");
+            let text =
+                format!("kraftlint assumes that {node} is in this cluster. Its address is unknown: {why}.");
             doubts.add(Doubt::assumed(About::OneCluster, text), [Target::Node(node.at)]);
         }
     }
@@ -118,7 +119,7 @@ fn own_variables(node: &Node, doubts: &mut Doubts) {
             && Scope::ALL.into_iter().all(|scope| catalog::known_in(scope, setting.key()) == 0)
     };
     let names = node.settings.iter().filter(is_own).map(|setting| Target::Text(setting.name.place()));
-    let text = "This assumes that the image passes the variable on to Kafka. The image is unknown, and its own \
+    let text = "kraftlint assumes that the image passes the variable on to Kafka. The image is unknown, and its own \
         scripts may read it.";
     doubts.add(Doubt::assumed(About::AsWritten, text), names);
 }

@@ -56,7 +56,7 @@ pub(super) fn set_by_missing_env_files(search: &Search<'_>, doubts: &mut Doubts)
             }
         }
         let missing = path::file_name(missing).replace(HOLE, "*");
-        let text = format!("This assumes that {missing}, which is missing, does not set another value.");
+        let text = format!("kraftlint assumes that {missing}, which is missing, does not set another value.");
         doubts.add(Doubt::assumed(About::Placed, text), targets);
     }
 }
@@ -110,7 +110,7 @@ fn replaced_default_of_make(
     if let Some(call) = starts.calls.first().filter(|_| starts.calls.iter().all(may_give_way)) {
         let (name, file) = (&usage.name, path::file_name(&call.command.file));
         let text = format!(
-            "This assumes that {name} keeps this value, but {file} includes a file that was not read."
+            "kraftlint assumes that {name} keeps this value, but {file} includes a file that was not read."
         );
         return Some(Doubt::assumed(About::Placed, text));
     }

@@ -21,7 +21,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
 
 /// Such a value stays known, because the base may also be applied on its own, and a change to it may then lose data.
 fn replaced_by_overlays(model: &Model, doubts: &mut Doubts) {
-    let text = "This assumes that you apply the file as it is, but Kustomize replaces a value here. Add \
+    let text = "kraftlint assumes that you apply the file as it is, but Kustomize replaces a value here. Add \
         --render to check the result.";
     doubts
         .add(Doubt::assumed(About::AsWritten, text), model.replaced_values.iter().copied().map(Target::Text));
@@ -54,13 +54,13 @@ fn edited_by_unread_files(notes: &mut Notes<'_>) {
             let doubts = &mut notes.doubts;
             let why = format!("{} changes its file and was not read", path::file_name(name));
             let changed = node.settings.iter().filter(|setting| says(setting.key()));
-            let text = format!("This assumes that {node} keeps this value, but {why}.");
+            let text = format!("kraftlint assumes that {node} keeps this value, but {why}.");
             let values = changed.map(|setting| Target::Text(setting.value.place()));
             doubts.add(Doubt::assumed(About::AsWritten, text), values);
             doubts.add(no_others(Program::Node(node.at), &node.name, &why), [Target::Node(node.at)]);
 
             if ["node.id", "broker.id", "controller.quorum."].into_iter().any(says) {
-                let text = format!("This assumes that {node} runs on one machine only, but {why}.");
+                let text = format!("kraftlint assumes that {node} runs on one machine only, but {why}.");
                 let cluster = cluster_of.get(node.at).copied().flatten().map(Target::Cluster);
                 doubts.add(Doubt::assumed(About::AllNodes { is_likely: false }, text), cluster);
             }

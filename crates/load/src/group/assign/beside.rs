@@ -106,7 +106,7 @@ impl Beside<'_> {
 
 /// The assumption that `file` belongs to the nearest cluster. Only a run with several clusters gets the advice to assign it to another.
 pub(crate) fn doubt(file: &str, clusters: &Clusters) -> Doubt {
-    let mut text = format!("This assumes that {} is used with this cluster.", path::file_name(file));
+    let mut text = format!("kraftlint assumes that {} is used with this cluster.", path::file_name(file));
     if clusters.iter().filter(|cluster| !cluster.nodes.is_empty()).count() > 1 {
         text += " If it belongs to another one, add it to the paths of that [[cluster]] in kraftlint.toml.";
     }

@@ -35,15 +35,16 @@ fn has_unknown_servers(topic: &Topic) -> bool {
 /// The doubt about a topic that was matched by these default `servers`, with the places of its command and its values.
 pub(super) fn doubt_about_default(topic: &Topic, servers: &Text) -> Option<(Doubt, Vec<Target>)> {
     let host = grouping::servers(servers).into_iter().find_map(|(host, _)| host)?;
-    let text = format!("This assumes that the script connects to {host}, the default for its address.");
+    let text = format!("kraftlint assumes that the script connects to {host}, the default for its address.");
     Some((Doubt::assumed(About::Together, text).subject(Some(&host)), places_of(topic)))
 }
 
 /// The doubt about a topic that is compared with the nearest cluster, although its default `servers` name another one.
 pub(super) fn doubt_despite_default(topic: &Topic, servers: &Text) -> Option<(Doubt, Vec<Target>)> {
     let host = grouping::servers(servers).into_iter().find_map(|(host, _)| host)?;
-    let text =
-        format!("This assumes that the script connects to this cluster, although its default is {host}.");
+    let text = format!(
+        "kraftlint assumes that the script connects to this cluster, although its default is {host}."
+    );
     Some((Doubt::assumed(About::Together, text), places_of(topic)))
 }
 

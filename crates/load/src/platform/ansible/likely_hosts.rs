@@ -85,17 +85,17 @@ pub(super) fn report(reader: &mut Reader<'_>, inventory: &Inventory, folder: &st
     let (reason, assumption) = if inventory.unlisted.is_some() {
         (
             "no inventory lists them",
-            "This assumes that the play runs on several hosts, and that their inventory overrides none of these values.",
+            "kraftlint assumes that the play runs on several hosts, and that their inventory overrides none of these values.",
         )
     } else if inventory.is_missing {
         (
             "there is no inventory",
-            "This assumes that the play is for the hosts that have a node id in host_vars.",
+            "kraftlint assumes that the play is for the hosts that have a node id in host_vars.",
         )
     } else {
         (
             "they depend on a variable",
-            "This assumes that the variable in the play's `hosts` refers to these hosts.",
+            "kraftlint assumes that the variable in the play's `hosts` refers to these hosts.",
         )
     };
 

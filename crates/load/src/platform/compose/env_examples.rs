@@ -133,7 +133,7 @@ impl Example {
     fn provisional(&self, sources: &Sources, real: &str, place: Span) -> Provisional {
         let [real, name] = [real, sources.name(self.file)].map(path::file_name);
         let assumption =
-            format!("This assumes that {real}, which is missing, has the same values as {name}.");
+            format!("kraftlint assumes that {real}, which is missing, has the same values as {name}.");
         Provisional { file: Some(self.file), place, assumption }
     }
 }

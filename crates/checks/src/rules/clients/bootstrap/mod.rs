@@ -194,8 +194,10 @@ fn name_of_other_project(cx: &OneCluster<'_>, connection: &Connection<'_>, other
     }
 
     let (entry, address) = for_container(cx, connection, at, cx.model.nodes_of(at.deployment))?;
-    let message =
-        format!("{} connects to {host}, but no service of its project has this name", caller_of(connection));
+    let message = format!(
+        "{} connects to the host `{host}`, but no service of its project has this name",
+        caller_of(connection)
+    );
     let finding = Finding::at(Code::KL801, connection.asked, message)
         .key(connection.key)
         .label("only another Compose project has this name")

@@ -41,7 +41,7 @@ pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
     if proven.count() < 2 {
         finding = finding
             .severity(Severity::Warning)
-            .advise("This assumes that the unknown image sets no id of its own.");
+            .advise("kraftlint assumes that the unknown image sets no id of its own.");
     }
 
     finding = match id_of_quorum(cx, expected, &deviating) {

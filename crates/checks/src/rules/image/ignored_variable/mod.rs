@@ -183,7 +183,7 @@ fn beside_file(cx: &Context<'_>, node: &Node, entry: &Entry) -> Option<Finding> 
         if variable.value.is_some()
             && let Some(set) = node.settings.get(key)
         {
-            finding = finding.related_text(&set.value, "the value that the node uses");
+            finding = finding.related_text(&set.value, format!("the node takes {key} from here"));
         }
     }
     Some(finding)

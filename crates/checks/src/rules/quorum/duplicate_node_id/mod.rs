@@ -120,7 +120,8 @@ fn was_compared(cx: &Subject<'_>, node: &Node, by_id: &BTreeMap<i32, Vec<&Node>>
 
     let is_further_copy = by_id.get(&id).is_none_or(|nodes| !nodes.contains(&node));
     if is_further_copy || cx.model.copies(node).is_none_or(|copies| copies > 1) {
-        let what = format!("if {node} has more than one replica, they all get the id {id}");
+        let what =
+            format!("it is not known how many instances of {node} run, and all would have the id {id}");
         return Err(Missing::to_supply(
             what,
             node.anchor,

@@ -147,7 +147,7 @@ pub(super) fn of_nearby_producers(limits: &Limits<'_>) -> Result<i64, Missing> {
         Some(bytes) => (format!("this limit of {} may belong to a producer", size(bytes)), FOR_PRODUCER),
         None => ("a producer sets a size limit whose value is not known".to_owned(), WRITE_OR_COMPARE),
     };
-    Err(Missing::to_supply(format!("{what}; {}", limits.describe_lowest()), place, help))
+    Err(Missing::to_supply(format!("{}, and {what}", limits.describe_lowest()), place, help))
 }
 
 /// Limits of topics and brokers that may apply, and may be below what is `sent`.

@@ -171,7 +171,7 @@ impl<'c> Maker<'c> {
             .add(cluster.config.iter().filter(|(key, _)| !cluster.drops(key.as_str(), versions)).cloned());
         let why = match () {
             () if !self.found.is_final() => Some(
-                "a template, a Kustomize patch or a `kubectl patch` command may change its Kafka resource",
+                "a template, a Kustomize patch or a `kubectl patch` command may change this `Kafka` resource",
             ),
             () if cluster.needs_zookeeper() => Some("Strimzi generates them for clusters that use ZooKeeper"),
             () => None,
