@@ -74,7 +74,11 @@ fn differing_values(model: &str, text: &str) -> Option<String> {
     let is_value = |word: &&str| {
         word.contains(|c: char| c.is_ascii_digit()) && word.matches('`').count().is_multiple_of(2)
     };
-    (!values.is_empty() && values.iter().all(is_value)).then(|| values.join(", "))
+    // A port needs no mention next to a mapping that contains it.
+    let is_part =
+        |word: &&str| values.iter().any(|other| other != word && other.contains(&format!("{word}:")));
+    let shown = Vec::from_iter(values.iter().copied().filter(|word| !is_part(word)));
+    (!values.is_empty() && values.iter().all(is_value)).then(|| shown.join(" and "))
 }
 
 /// The words of `text`. A value in double quotes is one word, so that it is only ever repeated whole.

@@ -231,7 +231,10 @@ impl Writer<'_, '_> {
 
     fn row_of_file(&self, gap: usize) -> Option<Row> {
         Some(gap_row(
-            format!("{} was not checked, and may add nodes or change their settings", self.other_file(gap)?),
+            format!(
+                "{} could not be fully checked, and may add nodes or change their settings",
+                self.other_file(gap)?
+            ),
             vec![gap],
         ))
     }

@@ -188,7 +188,7 @@ impl<'m> Subject<'m> {
                 return Missing::undecided(format!("{key} of {node} is not valid"), setting.value.span());
             };
             let mut missing = Missing::to_supply(
-                format!("{key} of {node} is not known, {}", supply::HAS_HOLE),
+                format!("{key} of {node} is not known {}", supply::HAS_HOLE),
                 place,
                 supply::value(self, node, setting),
             );

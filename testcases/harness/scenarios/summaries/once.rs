@@ -9,7 +9,7 @@ use libtest_mimic::Trial;
 use super::{closing, findings, lint, on_disk, scenes, shown};
 use crate::harness::support::invariant::invariant;
 use crate::harness::support::subject::Subject;
-use crate::harness::support::{Complaints, run, trial};
+use crate::harness::support::{Complaints, run, scratch, trial};
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     let mut trials =
@@ -18,6 +18,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
         trial("summaries::findings in a file keep their sentences", output_file),
         trial("summaries::the last resort is for who asks", last_resort),
         trial("summaries::a problem on many lines is printed once", repeated_problem),
+        trial("summaries::a broker with the id of the controller is no lost voter", broker_with_voter_id),
         trial("summaries::the preview has every fix", preview),
         trial("summaries::an ignored error shows no secret", ignored_secret),
         trial("summaries::show says what may fail beside a size error", tolerance),
@@ -74,6 +75,20 @@ fn repeated_problem(c: &mut Complaints) {
 
     let ran = run::run(folder.path(), &["--format", "github"]);
     c.equal("findings for programs", &3, &ran.out.lines().filter(|line| line.contains("KL006")).count());
+}
+
+fn broker_with_voter_id(c: &mut Complaints) {
+    let folder = scratch::new_folder();
+    let common = "node.id=1\ncontroller.listener.names=CONTROLLER\ncontroller.quorum.voters=1@elm1:9093";
+    let controller =
+        "process.roles=broker,controller\nlisteners=PLAINTEXT://elm1:9092,CONTROLLER://elm1:9093";
+    run::write(folder.path(), "elm1.properties", format!("{common}\n{controller}\n"));
+    let broker = "process.roles=broker\nlisteners=PLAINTEXT://elm2:9092";
+    run::write(folder.path(), "elm2.properties", format!("{common},2@elm2:9093\n{broker}\n"));
+
+    let ran = run::run(folder.path(), &["."]);
+    c.has(&ran.err, &["elm2 cannot"]);
+    c.lacks(&ran.err, &["the quorum needs"]);
 }
 
 fn last_resort(c: &mut Complaints) {

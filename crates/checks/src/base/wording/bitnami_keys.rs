@@ -52,7 +52,7 @@ fn advice(node: &Node, release: &BitnamiRelease, setting: &str) -> Option<String
             && version >= Version::WITH_KAFKA_4 =>
         {
             Some(format!(
-                "In {values}, settings for server.properties go under overrideConfiguration, or under extraConfig before version 32 of the chart."
+                "In {values}, use the key overrideConfiguration for Kafka settings with chart version 32 or later, and extraConfig with older charts."
             ))
         }
         _ => Some(format!(

@@ -12,7 +12,7 @@ use reading::container::{DOES_NOT_EXIST, UNFILLED_TEMPLATE};
 use reading::jinja;
 
 /// Why a setting is not known.
-pub(crate) const HAS_HOLE: &str = "because the value contains a placeholder that kraftlint cannot resolve";
+pub(crate) const HAS_HOLE: &str = "due to a placeholder that kraftlint cannot resolve";
 
 /// The way that always works.
 pub(crate) const FINISHED_FILE: Supply = Supply { first: None, last_resort: Some(NodeFiles::All) };

@@ -183,9 +183,13 @@ impl<'e, 'm> Election<'e, 'm> {
         }
 
         let Some(voters) = roster.voters() else { return Some(Ending::without(stopped)) };
+        // A broker that has taken the id of a running controller costs the quorum no vote.
+        let running = HashSet::from_iter(roster.controllers().filter(|node| self.runs(node)).map(Node::id));
+        let is_lost =
+            |node: &&Node| self.is_voter(node) && (may_be_controller(node) || !running.contains(&node.id()));
         let lost = match stopped.iter().any(|node| node.is_for_each_voter()) {
             true => voters,
-            false => roster.count(stopped.iter().copied().filter(|node| self.is_voter(node))),
+            false => roster.count(stopped.iter().copied().filter(is_lost)),
         };
         let left = voters.saturating_sub(lost);
         Some(if left > voters / 2 { Ending::without(stopped) } else { Ending::Fails(too_few(left, voters)) })

@@ -21,7 +21,7 @@ use reading::properties;
 use reading::text::{HOLE, Holes as _};
 
 pub(super) const UNKNOWN_LINES: &str =
-    "this part of the file depends on a value that is only known when Ansible runs";
+    "a part of the template depends on a value that is only known when Ansible runs";
 
 /// A property file or a JAAS file for a server.
 #[derive(Clone)]

@@ -82,7 +82,7 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
             let why =
                 if gap.span == node.anchor && supply::lacks_image(cx, node) { NO_IMAGE } else { &gap.why };
             let exact =
-                placeholder(cx, node, gap).map(|text| format!("this line contains the placeholder `{text}`"));
+                placeholder(cx, node, gap).map(|text| format!("a line contains the placeholder `{text}`"));
             let (name, supply) = (mention(cx.model.workload_name(node)), supply::settings(cx, node));
             let message = match supply::missing_mount(cx, node).filter(|_| supply == supply::MISSING_FILE) {
                 Some((missing, _)) => format!("{missing}, so some settings of {name} are not known"),

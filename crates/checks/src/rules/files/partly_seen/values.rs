@@ -44,7 +44,7 @@ fn not_known(cx: &Context<'_>, node: &Node, first: &Setting, rest: &[&Setting]) 
     let all = || [first].into_iter().chain(rest.iter().copied());
     let keys = Vec::from_iter(all().map(Setting::key));
     let are = if rest.is_empty() { "is" } else { "are" };
-    let message = format!("{} of {node} {are} not known, {}", join_names(&keys), supply::HAS_HOLE);
+    let message = format!("{} of {node} {are} not known {}", join_names(&keys), supply::HAS_HOLE);
 
     let is_rendered = node.host.is_some() && trace::is_rendered(node.anchor, cx.sources);
     let hole = if is_rendered { supply::holes(&first.value).next() } else { None };

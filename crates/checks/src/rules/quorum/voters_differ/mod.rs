@@ -172,7 +172,7 @@ fn why_hosts_matter(mismatch: &Mismatch<'_>) -> &'static str {
     if entries.all(is_ip) {
         return "This is probably a typo: it only works if both IP addresses belong to the same node.";
     }
-    "This only works if both hosts resolve to the same node."
+    "This only works if both host names resolve to the same node."
 }
 
 fn advise_same_list(finding: Finding, mismatch: &Mismatch<'_>, controllers_agree: bool) -> Finding {
