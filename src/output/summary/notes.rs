@@ -179,11 +179,7 @@ impl<'r> Notes<'r> {
         let lead = if range.len() == 1 {
             "To check this, you".to_owned()
         } else {
-            format!(
-                "To check the nodes that {} {} about, you",
-                called(&numbers),
-                if numbers.len() == 1 { "is" } else { "are" }
-            )
+            format!("To complete the checks in {}, you", called(&numbers))
         };
         Some(format!("{lead} {}", can_copy(files.into_iter().max()?)))
     }

@@ -175,11 +175,11 @@ impl<'p> Problems<'p> {
         if finding.severity == Severity::Info {
             let is_test_data = layout::options(finding).any(|option| option == ProgramOption::Folder);
             let why = if is_test_data {
-                " because the file is test data"
+                "because the file is test data"
             } else {
-                "; add --hints to see why, and what to do"
+                "which does not fail the run; add --hints for the remedy"
             };
-            return format!("{message}. This does not fail the run{why}");
+            return format!("{message}. This is only a hint, {why}");
         }
 
         let same = self.standing.problems().filter(|fault| fault.first.code == finding.code);

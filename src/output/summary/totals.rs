@@ -69,10 +69,12 @@ impl Totals {
         let found = match self.counts.problems() {
             Some(problems) => format!("Found {problems} in {scope}."),
             None if self.has_bad_cluster => format!(
-                "No errors or warnings to report in {scope}. The problem above still exists, but hints and ignored findings do not fail the run."
+                "No errors or warnings to report in {scope}. The problem above was lowered to a hint or ignored, so it does not fail the run."
             ),
             None if self.is_unchecked => {
-                format!("kraftlint read {files}, but could not run any of its six cluster checks.")
+                format!(
+                    "kraftlint read {files}, but could not check node ids, voters or any other cluster-wide setting."
+                )
             }
             None if !self.has_nodes && self.clients > 0 => {
                 let clients = count(self.clients, "Kafka client");

@@ -112,7 +112,7 @@ fn lint(slips: &[Slip]) -> Report {
 fn each_step(complaints: &mut Complaints) {
     const WAITS: &str = "depends_on: {a: {condition: service_healthy}}\n    image:";
     let rows: &[(&[Slip], &str, &str)] = &[
-        (&[], "forms", "should form a cluster."),
+        (&[], "forms", "should form."),
         (
             &[("x", "qYt2K7hPRk6sXw9uVb3LNg", "${ID:?}")],
             "forms",

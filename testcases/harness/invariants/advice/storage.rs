@@ -89,9 +89,14 @@ fn touches_no_place(finding: &Diagnostic) -> bool {
         return true;
     }
 
-    let sentences = Vec::from_iter(finding.help.split(". "));
+    // How to silence the warning is no edit of the storage.
+    let help = finding.help.split(" If the folder already exists on the host").next().unwrap();
+    let sentences = Vec::from_iter(help.split(". "));
     let [_, advice] = sentences[..] else { return false };
-    advice.contains("chown ") && (advice.ends_with("`.") || advice.ends_with("change the owner."))
+    advice.contains("chown ")
+        && (advice.ends_with("` on the host.")
+            || advice.ends_with("`.")
+            || advice.ends_with("change the owner."))
 }
 
 fn leaves_data(subject: &Subject, finding: &Diagnostic, after: &MemoryFiles) -> bool {

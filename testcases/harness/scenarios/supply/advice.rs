@@ -270,7 +270,7 @@ fn of_other_files() -> Vec<Way> {
             fs::rename(at.join("more/b7.properties"), at.join("b7.properties")).unwrap();
             &[]
         }),
-        way("If another compose file defines the name", with_image_elsewhere, |_| {
+        way("If another compose file has it", with_image_elsewhere, |_| {
             &["-f", "compose.yml", "-f", "more/images.yml"]
         }),
         way("together with the Kafka resource", with_lone_pools, |_| &[]),

@@ -123,7 +123,7 @@ fn steps(complaints: &mut Complaints) {
     says(&cluster.run("steps", command), "While k2 (id 2) is down, writes to invoices fail", complaints);
     says(
         &cluster.run("steps", "show after --state state"),
-        "consumer groups and topic invoices stop",
+        "consumer groups and topic invoices become partly or fully unavailable",
         complaints,
     );
 

@@ -68,7 +68,10 @@ const CHECKS: &[Situation] = &[
                 .replace("state", "broker 3", "user 3")
                 .remove("state/topics")
         },
-        &["error[KL101] k4/server holds the id", "info[KL903] of k3/server were not compared"],
+        &[
+            "error[KL101] k4/server is the node that uses this id",
+            "info[KL903] of k3/server were not compared",
+        ],
     ),
     ("default written by hand", |c| c.runs_with("STATIC_BROKER", "num.io.threads=08 "), &[]),
     (

@@ -130,6 +130,6 @@ impl NodeFiles {
             NodeFiles::Meta => "meta.properties",
             NodeFiles::All => "server.properties (with passwords masked) and meta.properties",
         };
-        format!("{files} from each running node to kraftlint-nodes/NODE/ in the checked folder")
+        format!("{files} from each running node to a new folder kraftlint-nodes/NODE/ in the checked folder")
     }
 }

@@ -31,7 +31,7 @@ pub(super) fn judge<'m>(
         .hiding_nothing()
         .severity(if may_serve_host { Severity::Info } else { Severity::Warning })
         .related_value(outer.listener.entry, "not published")
-        .help("Clients on the host cannot use either listener, unless the container's name is in /etc/hosts.")
+        .help("Clients on the host cannot use this listener. The published one advertises the container's name, so it only works for them if the host can resolve that name.")
         .advise(format!(
             "If they need Kafka, publish \"{}\".",
             publish_fix::new_entry(process, (port, port), true)

@@ -183,7 +183,7 @@ fn without_login(
         return (other == "KAFKA_OPTS" && read != other && !read.is_empty()).then(|| {
             let message = format!("{} does not read {other}, so it has no credentials", neighbour.title());
             Finding::at(Code::KL815, variable.name.slice(), message)
-                .label("ignored by this service")
+                .label("ignored by this application")
                 .related_value(protocol.setting.place(), "requires authentication")
                 .help(format!(
                     "It fails with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Use \

@@ -62,7 +62,7 @@ fn finding(who: &str, name: &Text, value: &Text) -> Option<Finding> {
         Finding::at(Code::KL870, bare, format!("{who} needs a URL in {name}, but http:// is missing"))
             .label("no scheme")
             .help(format!(
-                "It cannot read this address, and either stops or runs without that service. Write \
+                "It cannot read this address, and either stops or runs without that application. Write \
                  http://{bare}, or https:// if it uses TLS."
             ))
             .replacing(bare, format!("http://{bare}"))

@@ -49,8 +49,8 @@ fn java_options(cx: &WholeRun<'_>, program: &Neighbour) -> Option<Finding> {
 
     let finding =
         Finding::at(Code::KL829, set.name.slice(), format!("{} reads {read}, not {SET}", program.title()))
-            .label("ignored by this service")
-            .help(format!("The service runs without these options. Set {read} to the same value."))
+            .label("ignored by this application")
+            .help(format!("The application runs without these options. Set {read} to the same value."))
             .key(SET);
     Some(finding)
 }

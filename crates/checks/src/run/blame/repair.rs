@@ -96,8 +96,9 @@ impl<'m> Repair<'m> {
             Action::Say(action) => format!("{lead} {action}.").into(),
         };
         if is_left_out_of_own_list(self.outlier) {
-            return advice
-                .then("That id is also missing from the node's own voter list, so correct the list too.");
+            return advice.then(
+                "Unlike the other nodes' lists, this node's own voter list lacks that id, so correct it too.",
+            );
         }
         advice
     }

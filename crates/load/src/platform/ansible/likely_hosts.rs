@@ -90,7 +90,7 @@ pub(super) fn report(reader: &mut Reader<'_>, inventory: &Inventory, folder: &st
     } else if inventory.is_missing {
         (
             "there is no inventory",
-            "kraftlint assumes that the play is for the hosts that have a node id in host_vars.",
+            "There is no inventory, so kraftlint assumes that Ansible deploys this to the hosts that have a node id in host_vars.",
         )
     } else {
         (

@@ -14,7 +14,7 @@ pub(super) fn why_open(cx: &Subject<'_>) -> String {
 
     if is_open_without_login(cx) {
         return format!(
-            "reachable on {ports}; also published without authentication, although it need not be (hint KL244)"
+            "reachable on {ports}; also published without authentication, which is unnecessary (hint KL244)"
         );
     }
     if cx.is_single_node() {

@@ -200,7 +200,7 @@ fn name_of_other_project(cx: &OneCluster<'_>, connection: &Connection<'_>, other
     );
     let finding = Finding::at(Code::KL801, connection.asked, message)
         .key(connection.key)
-        .label("only another Compose project has this name")
+        .label("a service of another Compose project")
         .related_value(entry, "the listener in this project")
         .help(format!(
             "The client cannot resolve the name. To connect to this project's broker, use {address}."

@@ -66,7 +66,7 @@ fn background(unit: &ScriptFile) -> Option<Finding> {
         _ => return None,
     };
     Some(match kind {
-        Some(kind) => finding.related(kind.slice().span(), "the service type"),
+        Some(kind) => finding.related(kind.slice().span(), "the type of the unit"),
         None => finding,
     })
 }

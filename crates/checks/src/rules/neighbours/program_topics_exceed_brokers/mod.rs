@@ -69,7 +69,7 @@ fn finding(
     Some(
         finding
             .help(format!(
-                "Kafka cannot create these topics, so the service stops. Set {} to {brokers}, or start more \
+                "Kafka cannot create these topics, so the application stops. Set {} to {brokers}, or start more \
                  brokers.",
                 join_all(&names)
             ))

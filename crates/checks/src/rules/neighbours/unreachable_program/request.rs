@@ -155,7 +155,7 @@ impl Request<'_> {
             }
             None => {
                 let message = format!(
-                    "{caller} connects to {title} on port {port}, but that service listens on port \
+                    "{caller} connects to {title} on port {port}, but that application listens on port \
                          {listens}"
                 );
                 self.finding(web, message, "The connection is refused.", listens)
@@ -174,7 +174,7 @@ impl Request<'_> {
     fn finding(&self, web: &Web<'_>, message: String, help: &str, right: u16) -> Finding {
         let (to, right) = services::address(self.cx, web).unwrap_or((web.process.name.as_str(), right));
         Finding::at(Code::KL820, self.url, message)
-            .related(web.neighbour.anchor, "the service that it should reach")
+            .related(web.neighbour.anchor, "the application that it should reach")
             .help(format!("{help} Use {}://{to}:{right}.", web.scheme()))
             .replacing(self.url, format!("{to}:{right}"))
     }
@@ -204,13 +204,14 @@ pub(super) fn other_scheme(
             .then_some("http://")?,
     };
     let message = format!(
-        "{} connects to {} with {scheme}, but that service expects {right}",
+        "{} connects to {} with {scheme}, but that application expects {right}",
         caller.name,
         neighbour.title()
     );
-    let finding = Finding::at(Code::KL820, url, message)
-        .label("only one of the two uses TLS")
-        .related(setting.map_or(neighbour.anchor, |s| s.value.span()), "the service that it should reach");
+    let finding = Finding::at(Code::KL820, url, message).label("only one of the two uses TLS").related(
+        setting.map_or(neighbour.anchor, |s| s.value.span()),
+        "the application that it should reach",
+    );
     (scheme != right).then(|| finding.help(format!("Every request fails. Use {right}{host}:{port}.")))
 }
 
@@ -231,7 +232,7 @@ pub(super) fn without_port(
 
     let right = web.ports.first()?;
     let message = format!(
-        "{} connects to {} on port {port}, but that service listens on port {right}",
+        "{} connects to {} on port {port}, but that application listens on port {right}",
         caller.name,
         web.neighbour.title()
     );

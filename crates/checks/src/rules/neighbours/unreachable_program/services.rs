@@ -40,7 +40,7 @@ pub(super) fn leads_elsewhere(cx: &Context<'_>, web: &Web<'_>) -> Option<Finding
     );
     let finding = Finding::at(Code::KL820, port.target.slice(), message)
         .label("nothing listens on this port")
-        .related(web.neighbour.anchor, "the service that it should reach")
+        .related(web.neighbour.anchor, "the application that it should reach")
         .help(format!("Connections to this Service are refused. Set targetPort to {own}."));
     (!service.is_headless && !cx.model.is_joined(web.at)).then(|| finding.key("targetPort"))
 }

@@ -37,7 +37,7 @@ fn judge(cx: &OneCluster<'_>, neighbour: &Neighbour) -> Option<Finding> {
             .label(format!("no replication factor is set: the default is {own}")),
     };
     let help = format!(
-        "Unless the topics exist, the service stops: `Topic replication factor must be {allowed}`. Set {} \
+        "Unless the topics exist, the application stops: `Topic replication factor must be {allowed}`. Set {} \
          to {allowed}.",
         join_all(&names)
     );

@@ -62,10 +62,10 @@ fn journal(neighbour: &Neighbour, topic: &Topic) -> Option<Finding> {
     let finding = Finding::at(Code::KL822, value.slice(), message)
         .severity(Severity::Error)
         .label("loses parts of the journal")
-        .related(neighbour.anchor, "the service")
+        .related(neighbour.anchor, "the application")
         .help(
             "The journal must keep all messages. Create it with --config cleanup.policy=delete --config \
-                 retention.ms=-1, or let the service create it.",
+                 retention.ms=-1, or let the application create it.",
         );
     Some(finding)
 }
@@ -84,8 +84,8 @@ fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Findi
         let finding =
             Finding::at(Code::KL822, place, message).severity(Severity::Error).label(label).help(help);
         Some(match neighbour.get(key) {
-            Some(setting) => finding.related_value(setting.place(), "the service's topic"),
-            None => finding.related(neighbour.anchor, "the service"),
+            Some(setting) => finding.related_value(setting.place(), "the application's topic"),
+            None => finding.related(neighbour.anchor, "the application"),
         })
     };
     let has_one = matches!(*key, "config.storage.topic" | "kafkastore.topic" | "topic.name");
@@ -93,8 +93,8 @@ fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Findi
         topic.partitions.as_ref().filter(|p| has_one && p.known().is_some_and(|p| p.trim() != "1"))
     {
         let message = format!("{title} needs one partition in the topic {name}, not {partitions}");
-        let help = "The service exits if the topic has more partitions, because the order of its records matters. \
-             Create the topic with --partitions 1, or let the service create it.";
+        let help = "The application exits if the topic has more partitions, because the order of its records matters. \
+             Create the topic with --partitions 1, or let the application create it.";
         return finding(partitions.slice(), message, "must be 1", help.to_owned());
     }
     let policy = policy(topic);
@@ -103,8 +103,8 @@ fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Findi
     }
     let place = policy.map_or(topic.name.slice(), Text::slice);
     let message = format!("{title} needs cleanup.policy=compact for the topic {name}");
-    let help = "With any other policy, Kafka eventually deletes the stored data, so the service refuses to \
-        run. Create the topic with --config cleanup.policy=compact, or let the service create it.";
+    let help = "With any other policy, Kafka eventually deletes the stored data, so the application refuses to \
+        run. Create the topic with --config cleanup.policy=compact, or let the application create it.";
     finding(place, message, "without compaction", help.to_owned())
 }
 

@@ -209,7 +209,7 @@ fn not_set(
     let message = message_for_defaults(&keys, brokers);
     let (advice, fix) = advice(cx, brokers, brokers.nodes.iter().copied(), &keys);
     let mut finding = Finding::new(Code::KL310, first.anchor, message)
-        .label(format!("{first} uses the default"))
+        .label(format!("{first} sets no factor, so the default applies"))
         .severity(*severity)
         .help(effect.to_string())
         .advise(advice)
