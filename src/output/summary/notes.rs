@@ -179,7 +179,7 @@ impl<'r> Notes<'r> {
         let lead = if range.len() == 1 {
             "To check this, you".to_owned()
         } else {
-            format!("To complete the checks in {}, you", called(&numbers))
+            format!("To check these nodes anyway ({}), you", called(&numbers))
         };
         Some(format!("{lead} {}", can_copy(files.into_iter().max()?)))
     }

@@ -28,7 +28,7 @@ type MoreToDo = (&'static str, Code);
 
 const MORE_TO_DO: [MoreToDo; 8] = [
     ("Give each node its own node.id", Code::KL101),
-    ("own voter list lacks that id", Code::KL114),
+    ("to this node's own voter list", Code::KL114),
     ("make the same change there", Code::KL313),
     ("make the same change there", Code::KL314),
     ("Run three brokers", Code::KL310),

@@ -96,9 +96,7 @@ impl<'m> Repair<'m> {
             Action::Say(action) => format!("{lead} {action}.").into(),
         };
         if is_left_out_of_own_list(self.outlier) {
-            return advice.then(
-                "Unlike the other nodes' lists, this node's own voter list lacks that id, so correct it too.",
-            );
+            return advice.then("Also add that id to this node's own voter list, where it is missing.");
         }
         advice
     }

@@ -274,7 +274,7 @@ fn whoever_leads(
     if out.len() < roster.nodes.len()
         && let Some(in_use) = faults.iter().find(|fault| fault.spoils_rest(out))
     {
-        let lead = if in_use.is_certain { "as a separate problem," } else { "as a separate risk," };
+        let lead = if in_use.is_certain { "in addition," } else { "there is also a risk that" };
         why += &format!("; {lead} {}", in_use.describe(roster));
     }
     Some(match worst.ending {

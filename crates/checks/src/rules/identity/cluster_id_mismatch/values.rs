@@ -11,7 +11,7 @@ use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::source;
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 
-const TIE: &str = "The files do not show whether the controller or the brokers have the right id, so choose one and use \
+const TIE: &str = "The files do not show which of the ids is the right one, so choose one and use \
      it on every node.";
 const OF_OTHER_CLUSTER: &str = "The other id belongs to another cluster in this project, so either the id or the list of controllers is wrong.";
 

@@ -144,7 +144,7 @@ fn with_help(
         Outcome::AsksExtraVoters => finding
             .severity(Severity::Warning)
             .effect(Effect::Misbehaves, None)
-            .help("An extra voter does not keep a broker from finding the leader, but every node should have the same list.")
+            .help("Every node should have the same voter list, even if a broker can find the leader despite an extra entry.")
             .advise(
                 "Remove the entry if that controller does not exist; otherwise add it to the other lists.",
             )
