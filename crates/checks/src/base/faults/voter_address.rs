@@ -50,7 +50,7 @@ impl<'m> Fault<'m> {
                 fault.show(its_id()?, format!("this is node {id}"));
                 fault.advice = ID_OR_ADDRESS.into();
                 format!(
-                    "at {host}, but node {id} is {node}, whose address {} is listed for voter {}",
+                    "at {host}, but node {id} is {node}, which is at {}, the address of voter {}",
                     own.host, voter.id_text
                 )
             }

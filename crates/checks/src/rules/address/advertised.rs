@@ -507,7 +507,7 @@ impl<'m> Look<'_, 'm> {
         }
 
         let message = format!(
-            "{} advertises the host name {} on its listener {}, but only containers can resolve that name",
+            "{} advertises the host name {} on its listener {}, but only containers know that name",
             node.title(),
             own_address(node, host),
             listener.name

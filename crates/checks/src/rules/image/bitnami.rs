@@ -176,7 +176,7 @@ fn mechanism(node: &Node) -> Option<Finding> {
             };
             (!has(node, row.1)).then_some(row)
         })?;
-    let message = format!("{node} is missing {variable}, which the Bitnami image needs to start");
+    let message = format!("{node} has no value for {variable}, which the Bitnami image needs to start");
     let finding = Finding::at(Code::KL603, map.value.slice(), message)
         .label(format!("SASL between {who}"))
         .help(format!(
@@ -201,7 +201,7 @@ fn plaintext(node: &Node) -> Option<(VersionSet, Finding)> {
     if !node.versions.within(old) || is_secured || node.variable(NAME).is_some_and(|(_, v)| !is_blank(v)) {
         return None;
     }
-    let message = format!("{node} is missing {NAME}, which this Bitnami image needs to start");
+    let message = format!("{node} has no value for {NAME}, which this Bitnami image needs to start");
     let finding = Finding::new(Code::KL603, node.anchor, message)
         .label("no listener has TLS or SASL")
         .help(format!(
@@ -220,7 +220,8 @@ fn old_id(node: &Node) -> Option<(VersionSet, Finding)> {
     if !node.versions.within(old) || !is_kraft || names.iter().any(|name| node.variable(name).is_some()) {
         return None;
     }
-    let message = format!("{node} is missing KAFKA_CFG_BROKER_ID, which this Bitnami image needs to start");
+    let message =
+        format!("{node} has no value for KAFKA_CFG_BROKER_ID, which this Bitnami image needs to start");
     let mut finding = Finding::new(Code::KL603, node.anchor, message)
         .label("KAFKA_CFG_BROKER_ID is not set")
         .help(

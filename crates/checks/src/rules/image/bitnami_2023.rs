@@ -17,7 +17,7 @@ pub(super) fn missing(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
 }
 
 fn finding(node: &Node, image: &Text, name: &str) -> Finding {
-    let message = format!("{node} is missing {name}, which this Bitnami image needs to start");
+    let message = format!("{node} has no value for {name}, which this Bitnami image needs to start");
     Finding::at(Code::KL603, image.slice(), message)
 }
 
@@ -27,7 +27,7 @@ fn without_id(node: &Node, image: &Text) -> Finding {
     if has_revision || !has(node, "broker.id") {
         return finding(node, image, ID).key("node.id");
     }
-    let message = format!("{node} is missing {ID}, which the last Bitnami image with this tag needs");
+    let message = format!("{node} has no value for {ID}, which the last Bitnami image with this tag needs");
     Finding::at(Code::KL603, image.slice(), message).severity(Severity::Info).key("node.id")
 }
 

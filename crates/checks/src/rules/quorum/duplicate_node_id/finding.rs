@@ -10,7 +10,7 @@ use model::inferred::Inferred;
 use model::quorum::{is_meant_as_controller, may_be_controller};
 use model::state::{address_in_files, address_of};
 
-pub(super) const WHY: &str = "Nodes that share an id cannot all join the cluster.";
+pub(super) const WHY: &str = "Nodes with the same id cannot all join the cluster.";
 
 pub(super) fn report_duplicates(
     cx: &OneCluster<'_>,
