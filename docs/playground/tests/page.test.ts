@@ -112,7 +112,7 @@ scenario("a fix warns first, and can be undone", async () => {
   await page.locator("article", { hasText: "duplicate-node-id" }).getByText("Show the fix").click();
   match(
     await text("#fix[open]"),
-    /has data does not start.*- +KAFKA_NODE_ID: 2\n\+ +KAFKA_NODE_ID: 3.*already runs.*KL975/s,
+    /has data does not start.*- +KAFKA_NODE_ID: 2\n\+ +KAFKA_NODE_ID: 3.*already deployed.*KL975/s,
   );
   match(await answer(page), /Found 3 errors/);
   await click("Apply the fix");
