@@ -16,7 +16,7 @@ use reading::source::{FileId, Span, path};
 const UNNAMED: &str = "cluster";
 
 /// What stands for the name of a cluster that has no nodes.
-pub(crate) const OTHER_CLIENTS: &str = "clients that match no cluster here";
+pub(crate) const OTHER_CLIENTS: &str = "clients that could not be matched to a cluster";
 
 /// In a sentence, a node or client with such a name needs its quotes.
 const COMMON_WORDS: [&str; 9] = [

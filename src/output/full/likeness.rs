@@ -3,7 +3,7 @@
 use crate::members::Members;
 use crate::names::own_name;
 use engine::diagnostic::{Diagnostic, HelpPart, layout, party};
-use engine::mention::{Mention, renamed, unmarked};
+use engine::mention::{Mention, names_in, renamed, unmarked};
 use engine::report::Report;
 use reading::sort::distinct;
 use reading::source::Sources;
@@ -50,7 +50,7 @@ pub(super) fn own_values(first: &Diagnostic, own: &[HelpPart]) -> Option<String>
     }
 }
 
-/// `9094 and b2 instead of 9093 and b1`, if replacing these everywhere in `model` gives `text`.
+/// `9094 instead of 9093, b2 instead of b1`, if replacing these everywhere in `model` gives `text`.
 fn replacements(model: &str, text: &str) -> Option<String> {
     let is_in_value = |c: char| c.is_alphanumeric() || "._-".contains(c);
     if !model.matches(|c| !is_in_value(c)).eq(text.matches(|c| !is_in_value(c))) {
@@ -59,9 +59,9 @@ fn replacements(model: &str, text: &str) -> Option<String> {
 
     let pairs = distinct(model.split(|c| !is_in_value(c)).zip(text.split(|c| !is_in_value(c))));
     let is_ambiguous = distinct(pairs.iter().map(|(old, _)| old)).len() < pairs.len();
-    let (old, new): (Vec<&str>, Vec<&str>) = pairs.iter().copied().filter(|(old, new)| old != new).unzip();
-    (!is_ambiguous && (1..=MOST_VALUES).contains(&old.len()))
-        .then(|| format!("{} instead of {}", new.join(" and "), old.join(" and ")))
+    let changed = pairs.iter().filter(|(old, new)| old != new);
+    let changes = Vec::from_iter(changed.map(|(old, new)| format!("{new} instead of {old}")));
+    (!is_ambiguous && (1..=MOST_VALUES).contains(&changes.len())).then(|| changes.join(", "))
 }
 
 /// The words of `text` that `model` does not have in the same place. `None` unless they are few, and all have a number.
@@ -110,6 +110,13 @@ fn other_word<'d>(first: &Diagnostic, other: &'d Diagnostic) -> Option<&'d str> 
     }
 }
 
+/// "The same applies to" another client would wrongly say that this client connects to the node in the `first` message.
+fn has_other_client_and_node(first: &Diagnostic, other: &Diagnostic) -> bool {
+    let [own, theirs] = [first, other].map(|d| names_in(layout::marked(d, &d.message)));
+    party::names(first) != party::names(other)
+        && own.zip(theirs).filter(|(own, theirs)| own != theirs).count() > 1
+}
+
 /// A note only lists the line of `other`, so it must not depend on a further line that `first` does not show.
 fn has_no_own_evidence(first: &Diagnostic, other: &Diagnostic, sources: &Sources) -> bool {
     let Some(evidence) = other.related.first() else { return true };
@@ -131,7 +138,8 @@ impl Members<'_> {
         let has_same_words = bare(first, &first.message) == bare(other, &other.message)
             && bare(first, &first.primary.message) == bare(other, &other.primary.message);
         let has_other_key = first.nodes == other.nodes && other_word(first, other).is_some();
-        (has_same_words || has_other_key) && has_no_own_evidence(first, other, sources)
+        let is_repeat = has_other_key || has_same_words && !has_other_client_and_node(first, other);
+        is_repeat && has_no_own_evidence(first, other, sources)
     }
 
     /// The key or the clients that `other` names in place of those of `first`.
@@ -201,7 +209,7 @@ mod tests {
     #[test]
     fn only_a_plain_replacement_stands_for_lines() {
         let of_second = replacements("A://b1:9092,B://localhost:19092", "A://b2:9092,B://localhost:29092");
-        assert_eq!(of_second.as_deref(), Some("29092 and b2 instead of 19092 and b1"));
+        assert_eq!(of_second.as_deref(), Some("29092 instead of 19092, b2 instead of b1"));
         assert_eq!(replacements("A://b1:9092,B://localhost:9092", "A://b2:9092,B://localhost:9094"), None);
         assert_eq!(replacements("A://b1:9092", "A://b2:9092,B://:9094"), None);
     }

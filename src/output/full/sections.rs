@@ -155,14 +155,14 @@ struct Series<'r> {
     severity: Severity,
     file: FileId,
     help: &'r str,
-    /// The summary only offers a fix that covers all places of a fault.
-    has_fix: bool,
+    /// The summary only offers a fix that covers all places of a fault, and only calls it safe if it is safe in each.
+    fix: Option<Safety>,
 }
 
 impl<'r> Series<'r> {
     fn of(d: &'r Diagnostic) -> Series<'r> {
-        let (file, has_fix) = (d.primary.span.file, !d.fixes.is_empty());
-        Series { rule: d.rule(), severity: d.severity, file, help: &d.help, has_fix }
+        let (file, fix) = (d.primary.span.file, d.fixes.iter().map(|fix| fix.safety).min());
+        Series { rule: d.rule(), severity: d.severity, file, help: &d.help, fix }
     }
 }
 

@@ -93,7 +93,7 @@ fn tolerance<'s>(standing: &Standing<'s>) -> &'s [String] {
     forecast(standing.cluster).filter(|_| works).map_or(&[], |forecast| &forecast.tolerance)
 }
 
-/// `3.3 and later, as KAFKA_VERSION has no value`
+/// `3.3 and later, because KAFKA_VERSION has no value`
 fn release(standing: &Standing<'_>) -> String {
     if let Some(forecast) = forecast(standing.cluster).filter(|forecast| forecast.are_all_newer) {
         return all_of(&forecast.newer_releases);

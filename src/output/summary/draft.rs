@@ -89,12 +89,21 @@ fn in_words(Draft { mut list, verdict, .. }: Draft, notes: &Notes<'_>) -> Checkl
             .unwrap_or_else(|| format!("{} ({})", verdict.unknown, notes.refer_to(&[gap]))),
         None => verdict.unknown,
     };
-    if !cause.is_empty() {
-        list.verdict.extend([", because ", &cause]);
-    }
+    list.verdict += &as_reason(&cause);
 
     list.rows.iter_mut().for_each(|row| explain_gaps(row, notes));
     list
+}
+
+/// `cause`, to follow a verdict. If it gives a reason of its own, it is easier to read as a separate sentence.
+fn as_reason(cause: &str) -> String {
+    match cause.strip_prefix("some ") {
+        _ if cause.is_empty() => String::new(),
+        Some(rest) if rest.contains(": ") || rest.contains(", because ") => format!(". Some {rest}"),
+        _ if cause.starts_with("kraftlint ") => format!(". {cause}"),
+        _ if cause.contains(" due to ") => format!(". Reason: {cause}"),
+        _ => format!(", because {cause}"),
+    }
 }
 
 fn explain_gaps(row: &mut Row, notes: &Notes<'_>) {

@@ -165,7 +165,7 @@ impl Gap {
             all if all > MOST_PLACES + 1 => list(others.into_iter(), MOST_PLACES),
             _ => all_of(others),
         };
-        format!(" This also applies to {others}.")
+        format!(" The same applies to {others}.")
     }
 
     fn of_variables(place: String, names: &[String]) -> Gap {

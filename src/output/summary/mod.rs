@@ -149,8 +149,19 @@ impl Checklist {
         self.about(&self.size, names, words)
     }
 
+    /// `the 3 setups below (1 node each) should start`, for a layout that lists the names below the verdict.
+    fn entry_without_names(&self) -> String {
+        let facts = if self.size.is_empty() { String::new() } else { format!(" ({})", self.size) };
+        format!("{}the {} setups below{facts} {}", self.lead, self.names().count(), self.verdict)
+    }
+
+    /// The names of all clusters that share this checklist.
+    fn names(&self) -> impl Iterator<Item = &String> {
+        [&self.name].into_iter().chain(&self.others)
+    }
+
     fn about(&self, facts: &str, names: &dyn Fn(&str) -> String, words: &dyn Fn(&str) -> String) -> String {
-        let subject = all_of([&self.name].into_iter().chain(&self.others).map(|name| names(name)));
+        let subject = all_of(self.names().map(|name| names(name)));
         let facts = if facts.is_empty() { String::new() } else { format!(" ({})", words(facts)) };
         format!("{}{subject}{facts} {}", self.lead, words(&self.verdict))
     }

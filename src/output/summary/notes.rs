@@ -108,8 +108,7 @@ impl<'r> Notes<'r> {
     pub(super) fn in_place(&self, at: usize, needs_place: bool) -> Option<String> {
         let gap = self.gaps.all.get(at).filter(|_| self.is_in_place(at))?;
         let remedy = (!gap.remedy.is_empty()).then(|| gap.remedy.clone());
-        let last_resort =
-            self.files_to_copy(gap).map(|files| format!("To check this, you {}", can_copy(files)));
+        let last_resort = self.files_to_copy(gap).map(|files| check_running_nodes(files, ""));
         Some(
             Vec::from_iter([gap.as_clause(needs_place)].into_iter().chain(remedy).chain(last_resort))
                 .join(" "),
@@ -176,17 +175,17 @@ impl<'r> Notes<'r> {
             .numbered(range.clone())
             .filter_map(|(number, gap)| Some((number, self.files_to_copy(gap)?)))
             .unzip();
-        let lead = if range.len() == 1 {
-            "To check this, you".to_owned()
-        } else {
-            format!("To check these nodes anyway ({}), you", called(&numbers))
-        };
-        Some(format!("{lead} {}", can_copy(files.into_iter().max()?)))
+        let notes = if range.len() == 1 { String::new() } else { format!(" ({})", called(&numbers)) };
+        Some(check_running_nodes(files.into_iter().max()?, &notes))
     }
 }
 
-fn can_copy(files: NodeFiles) -> String {
-    format!("can copy {}, and run kraftlint again.", files.with_target())
+/// The advice to check copies of the nodes' own `files`. `notes` says which notes that resolves, and may be empty.
+fn check_running_nodes(files: NodeFiles, notes: &str) -> String {
+    format!(
+        "If the cluster is running, you can check the nodes' actual settings instead{notes}. Copy {}. Then run kraftlint again.",
+        files.with_target()
+    )
 }
 
 /// `notes 1 and 2`

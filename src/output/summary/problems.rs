@@ -113,6 +113,16 @@ impl<'p> Problems<'p> {
         self.said.insert(code).then(|| format!("{reason} ({})", code.id()))
     }
 
+    /// Why the cluster may not be usable, if only a hint says so. The reader does not see that hint.
+    pub(super) fn risk_in_hint(&self) -> Option<String> {
+        let forecast = forecast(self.standing.cluster)?;
+        let (Fate::MayBeUnusable, Some(Reason::Brief(what))) = (forecast.fate, &forecast.reason) else {
+            return None;
+        };
+        let finding = self.standing.finding_of(&[forecast.cause?])?;
+        (!self.reader.has_read(finding) && finding.severity == Severity::Info).then(|| self.short(what))
+    }
+
     /// Whether it has an error of another rule, while this one only warns.
     pub(super) fn has_worse_than(&self, rule: Code) -> bool {
         let own = self.standing.finding_of(&[rule]).map_or(Severity::Warning, |finding| finding.severity);
@@ -174,12 +184,9 @@ impl<'p> Problems<'p> {
         }
         if finding.severity == Severity::Info {
             let is_test_data = layout::options(finding).any(|option| option == ProgramOption::Folder);
-            let why = if is_test_data {
-                "because the file is test data"
-            } else {
-                "which does not fail the run; add --hints for the remedy"
-            };
-            return format!("{message}. This is only a hint, {why}");
+            let why =
+                if is_test_data { ", because the file is test data" } else { "; add --hints for details" };
+            return format!("{message}. This is only a hint{why}");
         }
 
         let same = self.standing.problems().filter(|fault| fault.first.code == finding.code);

@@ -15,6 +15,9 @@ const NARROWEST_COLUMN: usize = 36;
 /// A verdict that would take more lines in its column gets the whole width.
 const TALLEST_CELL: usize = 4;
 
+/// If the names of the clusters that share a verdict are longer, they would hide the verb of the sentence.
+const LONGEST_SUBJECT: usize = 90;
+
 /// The sign of `grade` in its colour.
 pub(in crate::output) fn sign(grade: Grade, screen: &Screen) -> String {
     let style = match grade {
@@ -34,6 +37,10 @@ pub(super) fn mark(grade: Grade, screen: &Screen) -> String {
 
 /// A headline, and the rows below it. With `views`, each row has its place.
 pub(in crate::output) fn checklist(list: &Checklist, views: Option<&Views<'_>>, screen: &mut Screen) {
+    if has_long_subject(list) {
+        names_below(list, screen);
+        return rows(&list.rows, views, screen);
+    }
     let headline = list.headline_with(&|name| screen.painted(BOLD, name), &str::to_owned);
     screen.beside(&mark(list.grade, screen), &headline);
     rows(&list.rows, views, screen);
@@ -55,10 +62,26 @@ pub(super) fn table(lists: &[Checklist], screen: &mut Screen) {
             && width(&verdict) <= TALLEST_CELL * (screen.width - width(&columns))
         {
             screen.beside(&columns, &verdict);
+        } else if has_long_subject(list) {
+            names_below(list, screen);
         } else {
             screen.beside(&mark, &list.entry(&|name| screen.painted(BOLD, name), &str::to_owned));
         }
         rows(&list.rows, None, screen);
+    }
+}
+
+fn has_long_subject(list: &Checklist) -> bool {
+    !list.others.is_empty() && list.names().map(|name| width(name)).sum::<usize>() > LONGEST_SUBJECT
+}
+
+/// The verdict that several clusters share, followed by a line with the name of each.
+fn names_below(list: &Checklist, screen: &mut Screen) {
+    let mark = mark(list.grade, screen);
+    screen.beside(&mark, &list.entry_without_names());
+    let indent = " ".repeat(width(&mark) + 2);
+    for name in list.names() {
+        screen.beside(&indent, &screen.painted(BOLD, name));
     }
 }
 

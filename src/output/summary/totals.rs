@@ -69,7 +69,7 @@ impl Totals {
         let found = match self.counts.problems() {
             Some(problems) => format!("Found {problems} in {scope}."),
             None if self.has_bad_cluster => format!(
-                "No errors or warnings to report in {scope}. The problem above was lowered to a hint or ignored, so it does not fail the run."
+                "Checked {scope}. The problem above does not fail the run: it is only a hint, or is ignored."
             ),
             None if self.is_unchecked => {
                 format!(

@@ -167,7 +167,12 @@ fn uses_zookeeper(forecast: &Forecast, problems: &mut Problems<'_>) -> Verdict {
 fn with_cause(forecast: &Forecast, problems: &mut Problems<'_>) -> Verdict {
     let mut verdict = Verdict::default();
     if let Some(lack) = problems.lack_of_brokers() {
-        verdict.add(&format!("should start, but {lack}"));
+        verdict.add("should start");
+        if forecast.lacks_image {
+            verdict
+                .add_either(" on hosts that still have its image", " on hosts that still have their images");
+        }
+        verdict.add(&format!(", but {lack}"));
         return verdict;
     }
 
@@ -177,6 +182,8 @@ fn with_cause(forecast: &Forecast, problems: &mut Problems<'_>) -> Verdict {
         verdict.add_cause(&plain(&problems.names.shorten(why)));
     } else if let Some(cause) = problems.cause() {
         verdict.add_cause(&cause);
+    } else if let Some(risk) = problems.risk_in_hint() {
+        verdict.add_cause(&risk);
     }
     verdict
 }

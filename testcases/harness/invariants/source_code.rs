@@ -186,7 +186,7 @@ fn platforms_in_checks(complaints: &mut Complaints) {
     let homes = "rules/platform/ base/platform/ base/wording/ \
         run/examine.rs run/founding/ run/table.rs rules/files/unread.rs";
     // Most of these know that a Service may lead to several pods, or to another port.
-    let rest = "rules/address/advertised.rs rules/address/unbindable_listener.rs \
+    let rest = "rules/address/advertised/own_port.rs rules/address/unbindable_listener.rs \
         rules/clients/bootstrap/mod.rs rules/clients/protocol_mismatch/mod.rs \
         rules/clients/single_bootstrap_server.rs rules/containers/broken_healthcheck/trust.rs \
         rules/containers/tool_in_container.rs rules/keys/policy_violation/mod.rs \

@@ -186,5 +186,5 @@ fn one_count(c: &mut Complaints) {
 fn replaced(c: &mut Complaints) {
     let folder = case::copy_of("testcases/rules/KL505-invalid-value/replaced-for-strimzi");
     let shown = run::run(&folder, &["show"]).out;
-    c.has(&shown, &[" may fail to ", "add --hints for the remedy (KL505)"]);
+    c.has(&shown, &[" may fail to ", "add --hints for details (KL505)"]);
 }

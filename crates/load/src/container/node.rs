@@ -286,7 +286,11 @@ fn by_entrypoint(
     files::claim_formatted(reader, container, run, node);
     if !is_standard {
         let span = process.command.as_ref().or(process.entrypoint.as_ref()).map_or(node.anchor, |w| w.span);
-        edited::mark_rewritten(reader, node, gap(span, "its command may override the environment"));
+        edited::mark_rewritten(
+            reader,
+            node,
+            gap(span, "its custom start command may change the environment variables"),
+        );
     } else if let Some(place) = vendor_scripts::replaced(container, run) {
         edited::mark_rewritten(reader, node, gap(place, "this changes the image's start script"));
     }

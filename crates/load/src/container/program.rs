@@ -26,7 +26,7 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
     let mut program = if words.is_empty() { Program::Standard } else { of_script(container, seen) };
     let more_variables = seen.commands.iter().rev().find_map(sourced);
     let more_variables = more_variables
-        .map(|file| gap(file.span(), "the file that its command reads may export more variables"));
+        .map(|file| gap(file.span(), "its start command sources a file, which may set more variables"));
     let computed = script::computed_exports(seen).next();
     let more_variables =
         more_variables.or(computed.map(|name| gap(name.span(), "this may export any variable")));

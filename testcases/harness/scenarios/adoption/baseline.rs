@@ -14,7 +14,9 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("baseline with a mistake", broken_baseline),
     ("a baseline that holds a part of a secret", secret_baseline),
     ("a known warning that is now a hint in one of its two projects", split_finding),
-    ("an older baseline lists one of the hosts that lack a folder", first_host_only),
+    ("a baseline lists one or all of the hosts that lack a folder", first_host_only),
+    ("a further host with an unwritable volume is new", further_host_with_volume),
+    ("a further host with two services is new", further_host_with_two_services),
     ("many findings of one rule in a file", many),
 ];
 
@@ -190,11 +192,65 @@ fn first_host_only(c: &mut Complaints) {
     let path = folder.join("kraftlint-baseline.json");
     let mut stored: serde_json::Value = serde_json::from_str(&fs::read_to_string(&path).unwrap()).unwrap();
     let nodes = stored["findings"][0]["nodes"].as_array_mut().unwrap();
-    c.equal("hosts", &3, &nodes.len());
+    c.equal("hosts", &1, &nodes.len());
+    let exit_code = || run::run(&folder, &["--baseline", "kraftlint-baseline.json"]).code;
+    c.equal("one host listed", &0, &exit_code());
 
-    nodes.truncate(1);
+    nodes.resize(3, "kafka".into());
     fs::write(&path, stored.to_string()).unwrap();
-    c.equal("exit code", &0, &run::run(&folder, &["--baseline", "kraftlint-baseline.json"]).code);
+    c.equal("all hosts listed", &0, &exit_code());
+}
+
+fn further_host_with_volume(c: &mut Complaints) {
+    let folder = copy("further-host", "testcases/rules/KL306-unwritable-data-directory/only-on-the-hosts");
+    let mount_volume = |host: &str| {
+        let path = folder.join(host).join("compose.yml");
+        let text = fs::read_to_string(&path).unwrap().replace("./data:", "data:");
+        fs::write(path, text.replace("/var/lib/kafka/data", "/srv/kafka") + "volumes:\n  data:\n").unwrap();
+    };
+    let third = folder.join("host3/compose.yml");
+    mount_volume("host1");
+    mount_volume("host2");
+    let with_folder = fs::read_to_string(&third).unwrap();
+    fs::write(&third, with_folder.replace("./data:", "data:") + "volumes:\n  data:\n").unwrap();
+    run::run(&folder, &["baseline", "create"]);
+    let exit_code = || run::run(&folder, &["--baseline", "kraftlint-baseline.json"]).code;
+    c.equal("two known hosts", &0, &exit_code());
+
+    fs::write(&third, with_folder).unwrap();
+    mount_volume("host3");
+    c.equal("a third host", &1, &exit_code());
+}
+
+fn further_host_with_two_services(c: &mut Complaints) {
+    let folder = empty("two-services");
+    let service = |id: usize| {
+        format!(
+            "  kafka{id}:
+    image: apache/kafka:4.1.0
+    volumes: [./data{id}:/var/lib/kafka/data]
+    environment:
+      KAFKA_NODE_ID: {id}
+      KAFKA_PROCESS_ROLES: broker
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 9@192.168.7.9:9093
+      KAFKA_LOG_DIRS: /var/lib/kafka/data
+"
+        )
+    };
+    let add_host = |host: usize| {
+        let text = format!("services:\n{}{}", service(2 * host - 1), service(2 * host));
+        run::write(&folder, &format!("host{host}/compose.yml"), text);
+    };
+    let args = ["--select", "KL306", "--one-cluster"];
+    add_host(1);
+    add_host(2);
+    run::run(&folder, &[&["baseline", "create"][..], &args].concat());
+    let exit_code =
+        || run::run(&folder, &[&["--baseline", "kraftlint-baseline.json"][..], &args].concat()).code;
+    c.equal("two known hosts", &0, &exit_code());
+
+    add_host(3);
+    c.equal("a third host", &1, &exit_code());
 }
 
 /// More findings than a person reads: output for programs and baselines must have all of them.

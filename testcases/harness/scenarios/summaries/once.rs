@@ -18,6 +18,8 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
         trial("summaries::findings in a file keep their sentences", output_file),
         trial("summaries::the last resort is for who asks", last_resort),
         trial("summaries::a problem on many lines is printed once", repeated_problem),
+        trial("summaries::a safe fix is not merged with an unsafe one", safe_and_unsafe_fix),
+        trial("summaries::clients of different brokers are not merged", clients_of_different_brokers),
         trial("summaries::a broker with the id of the controller is no lost voter", broker_with_voter_id),
         trial("summaries::the preview has every fix", preview),
         trial("summaries::an ignored error shows no secret", ignored_secret),
@@ -63,18 +65,49 @@ fn output_file(c: &mut Complaints) {
 }
 
 fn repeated_problem(c: &mut Complaints) {
-    let lines =
-        "num.io.threads=8 # disks\nnum.partitions=3 # topics\nlog.retention.hours=1 # short\nlog.dirs";
+    let lines = "num.io.threads=8 # disks\nnum.partitions=3 # topics\nbackground.threads=9 # tasks\nlog.dirs";
     let folder = on_disk(scenes::edited(scenes::servers(), &[(1, "log.dirs", lines)]));
     let ran = run::run(folder.path(), &["."]);
     c.equal("findings for people", &1, &ran.out.matches("[KL006]").count());
-    c.has(&ran.out, &["num.io.threads", "(num.partitions)", "(log.retention.hours)"]);
+    c.has(&ran.out, &["num.io.threads", "(num.partitions)", "(background.threads)"]);
 
     let ran = run::run(folder.path(), &["--format", "concise"]);
-    c.has(&ran.out, &["the same applies to log.retention.hours and num.partitions"]);
+    c.has(&ran.out, &["the same applies to background.threads and num.partitions"]);
 
     let ran = run::run(folder.path(), &["--format", "github"]);
     c.equal("findings for programs", &3, &ran.out.lines().filter(|line| line.contains("KL006")).count());
+}
+
+fn safe_and_unsafe_fix(c: &mut Complaints) {
+    let lines = "num.partitions=3 # topics\nlog.retention.hours=4 # short\nlog.dirs";
+    let folder = on_disk(scenes::edited(scenes::servers(), &[(1, "log.dirs", lines)]));
+    c.has(&run::run(folder.path(), &["."]).err, &["1 safe fix is available", "1 unsafe fix is available"]);
+}
+
+fn clients_of_different_brokers(c: &mut Complaints) {
+    let mut compose = "services:\n".to_owned();
+    for id in 1..=2 {
+        compose += &format!(
+            "  elm{id}:
+    image: apache/kafka:4.1.0
+    environment:
+      KAFKA_NODE_ID: {id}
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@elm1:9093,2@elm2:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://elm{id}:9092,CONTROLLER://:9093
+  shop{id}:
+    image: example/shop
+    environment:
+      KAFKA_BOOTSTRAP_SERVERS: elm{id}:29092
+"
+        );
+    }
+    let folder = scratch::new_folder();
+    run::write(folder.path(), "compose.yml", compose);
+
+    let ran = run::run(folder.path(), &["--format", "concise"]);
+    c.has(&ran.out, &["shop1 connects to port 29092 of elm1", "shop2 connects to port 29092 of elm2"]);
 }
 
 fn broker_with_voter_id(c: &mut Complaints) {

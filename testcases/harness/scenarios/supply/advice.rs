@@ -119,7 +119,7 @@ fn of_saved_files() -> Vec<Way> {
             }
             &[]
         }),
-        way("render the template for each node", only_template, |at| {
+        way("fill in the placeholders in a copy for each node", only_template, |at| {
             let template = fs::read_to_string(at.join("templates/server.properties.j2")).unwrap();
             for (number, host) in [("1", "oak"), ("2", "elm"), ("3", "ash")] {
                 let copy = template.replace("{{ number }}", number).replace("{{ inventory_hostname }}", host);
@@ -233,8 +233,8 @@ fn of_unused_things() -> Vec<Way> {
 /// The first run leaves out `more/`, as if it were elsewhere.
 fn of_other_files() -> Vec<Way> {
     vec![
-        way("Pass the files of all nodes to kraftlint in one run", || moved("properties", &["c2/"]), |_| &[]),
-        way("a folder that contains the playbook, its roles and an inventory", without_playbook, |at| {
+        way("pass the files of all nodes to kraftlint in one run", || moved("properties", &["c2/"]), |_| &[]),
+        way("run kraftlint on a folder that contains all three", without_playbook, |at| {
             fs::rename(at.join("more/site.yml"), at.join("site.yml")).unwrap();
             &[]
         }),

@@ -219,7 +219,7 @@ pub(crate) fn second_listener<'m>(
     port: u16,
 ) -> Advice {
     let text = format!(
-        "Add a second listener for these clients that advertises localhost:{port}, and publish its port instead."
+        "For these clients, add a second listener that advertises localhost:{port}, and map host port {port} to it."
     );
     let plan = ListenerPlan::of(cx, node).filter(|_| all_brokers_publish_alike(cx, node));
     let Some(mut plan) = plan else { return text.into() };

@@ -20,8 +20,9 @@ pub(crate) fn advise(cx: &Context<'_>, node: &Node, peers: &[&Node]) -> Option<A
 
     let others = Vec::from_iter(peers.iter().copied().filter(|other| *other != node));
     let values = new_values(node, &others)?;
-    let lead =
-        format!("The voter list has no entry for the address of {node}. To make it a broker-only node,");
+    let lead = format!(
+        "{node} is set up as a controller, but its address is not in the voter list. To make it a broker-only node,"
+    );
 
     // An edit of a shared line would take the role from the voters, too.
     let advice = if values.iter().any(|(setting, _)| is_shared(cx, setting, &others)) {

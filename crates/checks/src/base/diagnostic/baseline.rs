@@ -12,7 +12,7 @@ use super::concerned::{Kind, Party};
 use super::layout::with_notes;
 use super::mask::HIDDEN;
 use super::own_commands::CREATE_BASELINE;
-use super::{Code, Diagnostic, Effect, Label, Severity, party};
+use super::{Code, Diagnostic, Effect, Severity, party};
 use crate::base::path_base::PathBase;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::{Order as _, distinct};
@@ -132,11 +132,6 @@ impl Known {
         if (Code::KL310..=Code::KL318).contains(&finding.code) && finding.code != Code::KL314 {
             return true;
         }
-        // For hosts that each have a file of their own, older baselines only list the first.
-        let is_elsewhere = |label: &Label| label.span.file != finding.primary.span.file;
-        if finding.code == Code::KL306 && finding.related.iter().any(is_elsewhere) {
-            return true;
-        }
         if finding.help_layout.former_owner.as_ref().is_some_and(|(owner, _)| known.contains(owner)) {
             return true;
         }
@@ -151,9 +146,10 @@ impl Known {
 fn nodes_of(finding: &Diagnostic) -> Vec<String> {
     let keeps_out = matches!(finding.code.meta().effect, Effect::RefusesStart | Effect::CannotJoin);
     let all = if keeps_out || finding.workloads.is_empty() {
-        let repeated: BTreeSet<&str> =
-            finding.help_layout.in_other_stages.iter().map(String::as_str).collect();
-        Vec::from_iter(finding.not_compared().filter(|name| !repeated.contains(name)))
+        let layout = &finding.help_layout;
+        let left_out: BTreeSet<&str> =
+            layout.in_other_stages.iter().chain(&layout.not_in_baselines).map(String::as_str).collect();
+        Vec::from_iter(finding.not_compared().filter(|name| !left_out.contains(name)))
     } else {
         workloads_at_fault(finding)
     };

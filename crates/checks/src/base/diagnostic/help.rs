@@ -71,7 +71,9 @@ pub struct HelpLayout {
     pub(crate) blamed: Option<Box<Blamed>>,
     /// The node and the file by which older baselines know the finding.
     pub(crate) former_owner: Option<(String, reading::source::FileId)>,
-    /// The first key as they have it. It may be a part of a secret.
+    /// The nodes at fault that a baseline's entry for the finding does not list.
+    pub(crate) not_in_baselines: Vec<String>,
+    /// The first key as older baselines have it. It may be a part of a secret.
     pub(crate) former_key: Option<String>,
     /// Those of its nodes that only repeat the others, in further stages.
     pub(crate) in_other_stages: Vec<String>,

@@ -93,7 +93,9 @@ impl Step {
         let copy = |rest| format!("Copy {}{rest}", NodeFiles::All.with_target());
         let text = match self {
             Step::SetVariables => "Set the variables with --env or --env-file.",
-            Step::AddNodes => "Pass the files of all nodes to kraftlint in one run.",
+            Step::AddNodes => {
+                "If the other nodes are defined elsewhere, pass the files of all nodes to kraftlint in one run."
+            }
             Step::AddFormatScript | Step::AddFormatScriptForId => {
                 "If the script that formats the node is elsewhere, put it next to the node's settings."
             }
@@ -105,7 +107,7 @@ impl Step {
             Step::FillText => "Replace each placeholder with a real value.",
             Step::ExcludeFile => "If no node uses the file, skip it with --exclude.",
             Step::FillTemplate => {
-                "To check it, render the template for each node and run kraftlint on a folder with the results."
+                "To check it, fill in the placeholders in a copy for each node, and run kraftlint on a folder with those copies."
             }
             Step::DescribeImage => {
                 "Map the image to its Dockerfile under [images] in kraftlint.toml, as in `\"my/kafka\" = \"image/Dockerfile\"`. If it only adds files to a known image, you can map it to `\"apache\"`, `\"confluent\"` or `\"bitnami\"` instead."
@@ -130,6 +132,8 @@ impl NodeFiles {
             NodeFiles::Meta => "meta.properties",
             NodeFiles::All => "server.properties (with passwords masked) and meta.properties",
         };
-        format!("{files} from each running node to a new folder kraftlint-nodes/NODE/ in the checked folder")
+        format!(
+            "each running node's {files} to kraftlint-nodes/NODE/ in the checked folder, where NODE is the node's name"
+        )
     }
 }

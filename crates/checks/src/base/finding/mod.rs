@@ -126,6 +126,8 @@ pub(crate) struct Finding {
     pub(crate) fingerprint_file: Option<FileId>,
     /// The name and file of the other side of a disagreement, if older baselines identify the finding by those.
     pub(crate) former_owner: Option<(String, FileId)>,
+    /// The nodes at fault that a baseline's entry for the finding does not list.
+    pub(crate) not_in_baselines: Vec<NodeRef>,
     /// Set if the finding is about something that was deleted. Its only label then points into the earlier revision.
     pub(crate) deletion: Option<Box<Deletion>>,
 }
@@ -220,6 +222,7 @@ impl Finding {
             fixes: Vec::new(),
             fingerprint_file: None,
             former_owner: None,
+            not_in_baselines: Vec::new(),
             deletion: None,
         }
     }

@@ -31,9 +31,12 @@ pub(super) fn judge<'m>(
         .hiding_nothing()
         .severity(if may_serve_host { Severity::Info } else { Severity::Warning })
         .related_value(outer.listener.entry, "not published")
-        .help("Clients on the host cannot use this listener. The published one advertises the container's name, so it only works for them if the host can resolve that name.")
+        .help(format!(
+            "Clients on the host cannot reach {}. They can only use {} if the host resolves the name {name}.",
+            outer.listener.name, inner.name
+        ))
         .advise(format!(
-            "If they need Kafka, publish \"{}\".",
+            "To let them connect, publish \"{}\".",
             publish_fix::new_entry(process, (port, port), true)
         ));
     // Baselines know the finding by the file of its listener.

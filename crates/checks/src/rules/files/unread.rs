@@ -7,8 +7,8 @@ use model::{Form, Unread};
 use reading::container::Gap;
 
 const RENDER_CHART: &str = "Add --render, which runs `helm template` and checks its output.";
-const WHOLE_PLAYBOOK: &str = "Run kraftlint on a folder that contains the playbook, its roles and an inventory that lists the Kafka \
-     hosts.";
+const WHOLE_PLAYBOOK: &str = "If the playbook, its roles or the inventory with the Kafka hosts are elsewhere, run kraftlint on a \
+     folder that contains all three.";
 const PIPE_CHART: &str = "To check it, run `helm template CHART -f VALUES | kraftlint -`.";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -171,8 +171,8 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         ),
         Form::Settings => unread(
             "settings",
-            "this file may configure Kafka nodes, but it was not checked, because kraftlint cannot tell how \
-             its settings are used",
+            "this file seems to contain Kafka settings, but it was not checked, because kraftlint cannot tell \
+             which nodes get them",
             if is_for_ansible(cx, *span) { or_finished_file(WHOLE_PLAYBOOK) } else { supply::UNUSED_FILE },
         ),
         Form::ManySources(most) => unread(

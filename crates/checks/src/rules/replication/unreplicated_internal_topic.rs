@@ -86,7 +86,7 @@ fn reassignment(cx: &Context<'_>, broker: &Node, factor: u64) -> Caution {
     let lead = "If the cluster has already created its internal topics,";
     let steps = Tools::of(cx, broker).run_after(lead, Task::SetReplicas(factor.cast_signed()));
     Caution::Procedure {
-        stake: "Internal topics that already exist keep their single replica",
+        stake: "If the internal topics already exist, this change adds no replicas to them",
         page: None,
         steps,
     }

@@ -69,8 +69,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             "{title} cannot fetch the signing keys from {address}, because {PROPERTY} does not allow it"
         );
         let finding = finding(message).help(format!(
-            "From 4.0 on, Kafka only connects to the addresses in this system property, and does not start \
-             without it. Add it to KAFKA_OPTS: -D{PROPERTY}={address}"
+            "From 4.0 on, Kafka fails to start unless each OAuth URL is explicitly allowed. Add this option to \
+             KAFKA_OPTS: -D{PROPERTY}={address}"
         ));
         return out.extend(refusal(node, node.versions.without(careless), RefusedBy::Broker, finding));
     }
@@ -103,7 +103,7 @@ pub(crate) fn of_tools(cx: &WholeRun<'_>, out: &mut Sink) {
             let message = format!("{} cannot fetch a token from {address}, because {PROPERTY} does not allow it", cx.model.runner(tool));
             Finding::at(Code::KL714, setting.place(), message)
                 .label("not an allowed address")
-                .help(format!("From 4.0 on, Kafka's tools only connect to the addresses in this system property. Add it to KAFKA_OPTS: -D{PROPERTY}={address}"))
+                .help(format!("From 4.0 on, Kafka's tools only connect to OAuth URLs that are explicitly allowed. Add this option to KAFKA_OPTS: -D{PROPERTY}={address}"))
                 .key(setting.key())
         })
     }));

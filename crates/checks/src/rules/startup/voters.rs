@@ -172,10 +172,16 @@ fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<
         let lacks_role = is_listed_as_controller(cx.model, node);
         let has_no_clients = node.broker_listeners().is_some_and(|listeners| listeners.is_empty());
         let meant = if has_no_clients { "controller" } else { "broker,controller" };
+        let is_stray = !lacks_role && owner.is_none() && is_only_in_own_list(cx, node, voters, id);
         let advice = match lacks_role {
             true => Assignments::one(node, "process.roles", meant)
                 .advice_after("Its address and its controller listener show that this node is meant to be that voter, so"),
             false if owner.is_some() => "Give it an unused id.".into(),
+            false if is_stray => format!(
+                "Remove the marked entry: the other nodes do not list voter {id}. If this node should be a controller \
+                 instead, give it that role, and add it to their lists."
+            )
+            .into(),
             false => format!(
                 "Give it an unused id. If no other node has id {id} and this one should be a controller, set process.roles=broker,controller instead."
             )
@@ -191,9 +197,22 @@ fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<
             .help("Brokers and controllers share one set of ids, so Kafka refuses to start this broker.")
             .advise(advice)
             .keys(["controller.quorum.voters", id_setting.key(), "process.roles"]);
-        finding.precaution = (lacks_role && voters.len() > 1).then_some(KEEP_VOTERS);
+        finding.precaution = (is_stray || lacks_role && voters.len() > 1).then_some(KEEP_VOTERS);
         out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));
     }
+}
+
+/// Whether the other nodes, a controller among them, agree on `voters` except for the entry with the `id` of `broker`.
+fn is_only_in_own_list(cx: &Context<'_>, broker: &Node, voters: &Voters<'_>, id: i32) -> bool {
+    let peers = Vec::from_iter(cx.some_peers(broker));
+    let has_the_rest = |peer: &&Node| {
+        peer.voters().is_some_and(|(_, theirs)| {
+            let is_own =
+                |voter: Voter<'_>| voter.id.is_some_and(|other| other != id && voters.get(other).is_some());
+            !theirs.incomplete && theirs.len() + 1 == voters.len() && theirs.iter().all(is_own)
+        })
+    };
+    voters.len() > 1 && peers.iter().any(|peer| peer.is_controller()) && peers.iter().all(has_the_rest)
 }
 
 /// The controller in the cluster of a broker that has the broker's id.

@@ -264,15 +264,19 @@ fn whoever_leads(
     let refused = fault::refused(faults, roster);
     let are_refused = out.iter().all(|node| refused.contains(&node.at));
     let may_crash = faults.iter().any(|fault| fault.is_certain && fault.impact.may_crash_voters());
-    let failure = match are_refused {
-        true => "cannot start",
-        false if may_crash => "cannot join, and may crash the others",
-        false => "cannot join",
+    let verb = if are_refused { "start" } else { "join" };
+    let (mut why, crash) = match rival_brokers(faults, out) {
+        Some(rivals) => {
+            (format!("only one of {} can {verb}", join_nodes(rivals)), "the clash may crash other nodes")
+        }
+        None => (format!("{} cannot {verb}", join_nodes(out)), "may crash the others"),
     };
-
-    let mut why = format!("{} {failure}", either_twin(faults, out).unwrap_or_else(|| join_nodes(out)));
+    if may_crash && !are_refused {
+        why += &format!(", and {crash}");
+    }
+    // A hint is not printed, so the verdict would refer to a finding that the reader cannot see.
     if out.len() < roster.nodes.len()
-        && let Some(in_use) = faults.iter().find(|fault| fault.spoils_rest(out))
+        && let Some(in_use) = faults.iter().find(|fault| fault.spoils_rest(out) && fault.finding.is_serious())
     {
         let lead = if in_use.is_certain { "in addition," } else { "there is also a risk that" };
         why += &format!("; {lead} {}", in_use.describe(roster));
@@ -285,9 +289,9 @@ fn whoever_leads(
     })
 }
 
-/// Describes the nodes in `out` if brokers share an id, a port or a directory, and nothing else is wrong. Whichever starts first stays
-/// up, so the text names all candidates.
-fn either_twin(faults: &[Fault<'_>], out: &[&Node]) -> Option<String> {
+/// The brokers that share an id, a port or a directory, if nothing else keeps the nodes in `out` from joining. Whichever starts first
+/// stays up, so the verdict names all of them.
+fn rival_brokers<'m>(faults: &[Fault<'m>], out: &[&Node]) -> Option<Vec<&'m Node>> {
     let mut errors = faults
         .iter()
         .filter(|fault| fault.is_certain && fault.is_about_joining() && !fault.finding.is_consequence());
@@ -296,11 +300,7 @@ fn either_twin(faults: &[Fault<'_>], out: &[&Node]) -> Option<String> {
     };
     let mut rivals = rivals.clone();
     rivals.order_by_key(|node| node.at);
-    match rivals.as_slice() {
-        all if all.len() != out.len() + 1 || !all.iter().all(|node| node.is_broker()) => None,
-        [one, other] => Some(format!("either {one} or {other}")),
-        all => Some(format!("all but one of {}", join_nodes(all))),
-    }
+    (rivals.len() == out.len() + 1 && rivals.iter().all(|node| node.is_broker())).then_some(rivals)
 }
 
 /// The findings that affect the verdict, one for each rule and severity, errors first.

@@ -115,7 +115,7 @@ fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, Supply) {
     }
     let gap = node.incomplete.as_ref().map(|gap| gap.span).or(node.unknown_image);
     (
-        "the final server.properties is not in these files".to_owned(),
+        "the server.properties that Kafka starts with is not in these files".to_owned(),
         gap.unwrap_or(node.anchor),
         supply::settings(cx, node),
     )

@@ -6,7 +6,7 @@ use model::Clusters;
 use model::doubts::{About, Doubt, Doubts, Target};
 use model::unused_files::files_in_doubt;
 
-const TEXT: &str = "If there are more brokers, check their files in the same run.";
+const TEXT: &str = "If the cluster has other brokers, pass their files to kraftlint too.";
 
 pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;

@@ -170,7 +170,7 @@ fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Pr
         let why = match workload.object.is_broken && !workload.object.is_template {
             true => "its file is not valid YAML",
             false if !is_hidden && container.has("envFrom") => UNSEEN_SOURCE,
-            false => "the start command of this container, or an operator, may add more",
+            false => "the container's start command or a Kubernetes operator may add settings",
         };
         process.environment_incomplete = container.span("image").map(|place| gap(place, why));
     }

@@ -13,9 +13,7 @@ pub(super) fn why_open(cx: &Subject<'_>) -> String {
     let ports = format!("{} {}", if has_one_port { "port" } else { "ports" }, join_nodes(numbers));
 
     if is_open_without_login(cx) {
-        return format!(
-            "reachable on {ports}; also published without authentication, which is unnecessary (hint KL244)"
-        );
+        return format!("reachable on {ports}, but needlessly published without authentication (hint KL244)");
     }
     if cx.is_single_node() {
         return format!("the node reaches its own controller listener on {ports}");

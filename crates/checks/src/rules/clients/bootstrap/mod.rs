@@ -154,9 +154,12 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
     {
         return None;
     }
+    let port = asked.rsplit_once(':').map_or("", |(_, port)| port);
+    let listens_there = |node: &Node| {
+        node.listeners().is_some_and(|(_, all)| all.iter().any(|one| one.port_text.as_str() == port))
+    };
     let message = match first.route {
-        Route::NoListener(node) => {
-            let port = asked.rsplit_once(':').map_or("", |(_, port)| port);
+        Route::NoListener(node) if !listens_there(node) => {
             format!("{name} connects to port {port} of {}, which has no listener on that port", node.title())
         }
 

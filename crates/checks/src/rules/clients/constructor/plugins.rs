@@ -4,8 +4,8 @@ use super::{ALL, Answer, At, Check, Fault, Known, Unknown, sasl, ssl};
 use crate::base::prelude::*;
 use knowledge::kafka::class::{self, Found};
 
-const HELP: &str = "Write the full name of a class that fits the setting, such as a Serializer for value.serializer. A class of your own must be \
-                    on the class path of the client.";
+const HELP: &str = "Use the full name of a class of the right kind: value.serializer, for example, needs a Serializer, not a \
+     Deserializer. A custom class must also be on the client's class path.";
 
 const fn row(
     keys: &'static [&'static str],

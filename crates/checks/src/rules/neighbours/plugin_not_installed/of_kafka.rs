@@ -41,9 +41,13 @@ fn interceptor(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> {
         format!("the image of {} does not have Confluent's interceptors for monitoring", neighbour.title());
     let finding = Finding::at(Code::KL826, first.place(), message)
         .label("not in this image")
-        .help("Its clients fail with `Failed to construct kafka consumer` or `Failed to construct kafka producer`. Remove the interceptors.")
+        .help("Remove the interceptors. Otherwise the application fails with `Failed to construct kafka consumer` or `Failed to construct kafka producer`.")
         .key(first.name.as_str());
-    Some(settings.fold(finding, |finding, other| finding.related_value(other.place(), "nor this one")))
+    Some(
+        settings.fold(finding, |finding, other| {
+            finding.related_value(other.place(), "also missing from the image")
+        }),
+    )
 }
 
 fn is_for_files(class: &Text) -> bool {

@@ -47,7 +47,7 @@ fn finding(
         "{} creates topics with {factor} replicas, but there {} only {only}{}",
         neighbour.title(),
         if brokers == 1 { "is" } else { "are" },
-        cluster.map_or_else(String::new, |name| format!(" in the target cluster, {}", mention(name)))
+        cluster.map_or_else(String::new, |name| format!(" in the target cluster ({})", mention(name)))
     );
     let finding = match setting {
         Some(setting) => {

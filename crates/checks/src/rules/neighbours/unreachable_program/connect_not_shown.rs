@@ -86,7 +86,7 @@ fn without_page(cx: &WholeRun<'_>, center: &Neighbour, worker: &Neighbour) -> Op
     let message = format!("{} will not show the Kafka Connect worker `{name}`", center.title());
     let finding = Finding::at(Code::KL820, asks.place(), message)
         .label("Control Center requests /v1/metadata/id here")
-        .related(worker.anchor, "only the image cp-server-connect has that endpoint")
+        .related(worker.anchor, "this image lacks that endpoint; only cp-server-connect has it")
         .help(format!(
             "Connect answers `404 Not Found`, and Control Center finds no Connect cluster. Set {ENDPOINT} to \
              /connectors."

@@ -223,8 +223,8 @@ fn from_outside(cx: &OneNode<'_>, (own, way): Way<'_>, is_only: bool) -> Option<
         }
         let right = meant.port().filter(|right| *right != target)?;
         let message = format!(
-            "the Service {service} forwards port {port} to targetPort {target}, but the listener {} is on \
-             port {right}",
+            "the Service {service} forwards nodePort {port} to the pod's port {target}, but the listener {} is \
+             on port {right}",
             meant.name
         );
         let finding = Finding::at(Code::KL226, way.target.slice(), message)

@@ -138,7 +138,11 @@ fn at_id(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> Fin
     if duplicates.iter().any(|other| has_own_place(cx.model, other))
         && let Some(advice) = plain_broker::advise(cx, node, &Vec::from_iter(cx.members()))
     {
-        return finding.advise(advice).knows_cause();
+        finding = finding.advise(advice).knows_cause();
+        if duplicates.len() > 2 {
+            finding = finding.advise("Then run kraftlint again to see what to change on the next node.");
+        }
+        return finding;
     }
     if is_meant_as_controller(node) && node.voters().is_some() && !lists_id_twice(node) {
         return finding.advise(if lacks_entry_for(cx, node) {
@@ -146,7 +150,7 @@ fn at_id(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> Fin
              and make the others broker-only nodes: give each an unused id, its own address and \
              process.roles=broker, and remove its controller listener."
         } else {
-            "Give each controller the id that its address has in the voter list."
+            "Give each controller its own id, and make it match that controller's entry in the voter list (ID@HOST:PORT)."
         });
     }
     // The lists of a dynamic quorum may expect a certain id.

@@ -354,8 +354,8 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
             .collect();
 
         let message = format!(
-            "{} seem to be copies of one configuration, but each lists only its own id as a voter, and so forms a \
-             separate cluster (node id {}; voters {}; {})",
+            "{} look like copies of one configuration, but form separate clusters, because each lists only itself \
+             as a voter (node id {}; voters {}; {})",
             count(group.len(), "node"),
             same_or_all(&ids),
             setting.value,

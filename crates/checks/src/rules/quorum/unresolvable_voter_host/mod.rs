@@ -166,11 +166,15 @@ fn finding(
     if !is_apart {
         // On the project's own network, KL227 and KL801 report the other uses of the name.
         let is_one_voter = entries.iter().all(|(_, other)| other.id == voter.id);
-        let others = if is_one_voter && !is_certain { other_uses::find(cx, owner, host) } else { Vec::new() };
-        finding.advice.extend(other_uses::advice(&others, host).map(Advice::from));
-
         let mut hosts = Vec::from_iter(entries.iter().map(|(_, voter)| voter.address.host));
-        hosts.extend(others.iter().map(|one| one.host).filter(|old| Fix::replace(*old, process).is_some()));
+        if is_one_voter && !is_certain {
+            let others = other_uses::find(cx, owner, host);
+            finding.advice.extend(other_uses::advice(&others, owner, host).into_iter().map(Advice::from));
+            // If a listener is renamed without one of its clients, that client loses it.
+            if others.iter().all(|one| Fix::replace(one.host, process).is_some()) {
+                hosts.extend(others.iter().map(|one| one.host));
+            }
+        }
         finding = finding.fix_if(Fix::replace_all(hosts.into_iter().map(|old| (old, process))));
     }
     for name in process.instance.container_name().into_iter().chain(process.instance.hostname()) {

@@ -67,10 +67,32 @@ fn is_in_same_project(client: &Client, owner: &Node) -> bool {
     client.process.zip(owner.process).is_some_and(|(own, theirs)| own.deployment == theirs.deployment)
 }
 
-/// The sentence of the help text that names the settings. `None` if there are none.
-pub(super) fn advice(uses: &[OtherUse<'_>], host: &str) -> Option<String> {
+/// The sentences of the help text about the `uses` to replace, and about the listeners of `owner` that keep `host`.
+pub(super) fn advice(uses: &[OtherUse<'_>], owner: &Node, host: &str) -> Vec<String> {
+    let mut sentences = Vec::new();
     let settings = distinct(uses.iter().map(|one| one.setting.as_str()));
-    (!settings.is_empty()).then(|| format!("Also replace {host} in {}.", join_all(&settings)))
+    if !settings.is_empty() {
+        sentences.push(format!(
+            "Also replace {host} in {}, and in any other client that uses the name.",
+            join_all(&settings)
+        ));
+    }
+
+    let mut kept = Vec::new();
+    for AdvertisedListener { listener, .. } in owner.advertised_listeners() {
+        if is_named(listener.host, host) && uses.iter().all(|one| one.host.span() != listener.host.span()) {
+            kept.push(listener.name);
+        }
+    }
+    if !kept.is_empty() {
+        let noun = if kept.len() == 1 { "listener" } else { "listeners" };
+        sentences.push(format!(
+            "The name {host} is also advertised on the {noun} {}. Replace it there too, unless the clients that \
+             connect there can resolve it.",
+            join_all(&kept)
+        ));
+    }
+    sentences
 }
 
 fn in_listener<'m>(node: &Node, setting: &Setting, listener: &Listener<'m>) -> OtherUse<'m> {

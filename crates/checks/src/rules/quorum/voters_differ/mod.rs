@@ -127,8 +127,7 @@ fn with_help(
     match mismatch.outcome(cx) {
         Outcome::LeadsAlone => {
             let finding = finding.effect(Effect::DataAtRisk, None).help(
-                "This node lists only itself, so it can elect itself as a second leader, and data can be \
-                 lost without any error.",
+                "A controller that lists only itself can form a second quorum, which silently loses data.",
             );
             advise_same_list(finding, mismatch, controllers_agree)
         }
@@ -144,7 +143,7 @@ fn with_help(
         Outcome::AsksExtraVoters => finding
             .severity(Severity::Warning)
             .effect(Effect::Misbehaves, None)
-            .help("Every node should have the same voter list, even if a broker can find the leader despite an extra entry.")
+            .help("Every node should have the same voter list.")
             .advise(
                 "Remove the entry if that controller does not exist; otherwise add it to the other lists.",
             )

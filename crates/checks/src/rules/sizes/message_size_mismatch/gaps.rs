@@ -144,7 +144,9 @@ pub(super) fn of_nearby_producers(limits: &Limits<'_>) -> Result<i64, Missing> {
     let Some(LooseLimit { place, bytes }) = limits.nearby.most_sent else { return Ok(0) };
     let (what, help) = match bytes {
         Some(bytes) if bytes <= limits.lowest() => return Ok(bytes),
-        Some(bytes) => (format!("this limit of {} may belong to a producer", size(bytes)), FOR_PRODUCER),
+        Some(bytes) => {
+            (format!("a limit of {} was found that may belong to a producer", size(bytes)), FOR_PRODUCER)
+        }
         None => ("a producer sets a size limit whose value is not known".to_owned(), WRITE_OR_COMPARE),
     };
     Err(Missing::to_supply(format!("{}, and {what}", limits.describe_lowest()), place, help))

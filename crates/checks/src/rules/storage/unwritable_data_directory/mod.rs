@@ -239,7 +239,21 @@ fn finding(same: &[Fault<'_>]) -> Option<Finding> {
             finding = finding.related(place(mount), format!("{} has the same problem", fault.node));
         }
     }
+    if matches!(first.kind, Kind::NewFolder | Kind::Folder) {
+        finding.not_in_baselines = further_hosts(same);
+    }
     Some(finding)
+}
+
+/// The nodes after the first whose mount is in a file of their own. Existing baselines do not list them, and must keep their meaning.
+fn further_hosts(same: &[Fault<'_>]) -> Vec<NodeRef> {
+    let mut users: HashMap<FileId, usize> = HashMap::default();
+    for file in same.iter().flat_map(|fault| &fault.node.files) {
+        *users.entry(*file).or_default() += 1;
+    }
+    let has_own_file =
+        |fault: &&Fault<'_>| fault.mount.is_some_and(|mount| users.get(&place(mount).file) == Some(&1));
+    same.iter().skip(1).filter(has_own_file).map(|fault| fault.node.at).collect()
 }
 
 /// The part of a mount that has the wrong owner: its host folder, or else its path in the container.

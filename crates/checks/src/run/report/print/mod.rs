@@ -183,6 +183,9 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
             is_fix_withheld: false,
             blamed,
             former_owner: finding.former_owner,
+            not_in_baselines: Vec::from_iter(
+                finding.not_in_baselines.iter().filter_map(|at| Some(cx.model.node(*at)?.name.clone())),
+            ),
             former_key: None,
             in_other_stages: Vec::new(),
             stages: None,
