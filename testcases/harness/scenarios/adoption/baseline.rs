@@ -239,7 +239,7 @@ fn further_host_with_two_services(c: &mut Complaints) {
     };
     let add_host = |host: usize| {
         let text = format!("services:\n{}{}", service(2 * host - 1), service(2 * host));
-        run::write(&folder, &format!("host{host}/compose.yml"), text);
+        run::write(&folder, format!("host{host}/compose.yml"), text);
     };
     let args = ["--select", "KL306", "--one-cluster"];
     add_host(1);

@@ -9,7 +9,7 @@ use libtest_mimic::Trial;
 use super::{closing, findings, lint, on_disk, scenes, shown};
 use crate::harness::support::invariant::invariant;
 use crate::harness::support::subject::Subject;
-use crate::harness::support::{Complaints, run, scratch, trial};
+use crate::harness::support::{Complaints, case, run, scratch, trial};
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     let mut trials =
@@ -21,6 +21,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
         trial("summaries::a safe fix is not merged with an unsafe one", safe_and_unsafe_fix),
         trial("summaries::clients of different brokers are not merged", clients_of_different_brokers),
         trial("summaries::a broker with the id of the controller is no lost voter", broker_with_voter_id),
+        trial("summaries::a broker that lists itself does not enlarge the quorum", broker_that_lists_itself),
         trial("summaries::the preview has every fix", preview),
         trial("summaries::an ignored error shows no secret", ignored_secret),
         trial("summaries::show says what may fail beside a size error", tolerance),
@@ -121,6 +122,13 @@ fn broker_with_voter_id(c: &mut Complaints) {
 
     let ran = run::run(folder.path(), &["."]);
     c.has(&ran.err, &["elm2 cannot"]);
+    c.lacks(&ran.err, &["the quorum needs"]);
+}
+
+fn broker_that_lists_itself(c: &mut Complaints) {
+    let folder = case::root().join("testcases/rules/KL115-broker-is-a-voter/only-in-its-own-list-on-hosts");
+    let ran = run::run(&folder, &["."]);
+    c.has(&ran.err, &["will only partly start: host2"]);
     c.lacks(&ran.err, &["the quorum needs"]);
 }
 

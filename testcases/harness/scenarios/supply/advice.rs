@@ -133,7 +133,7 @@ fn of_saved_files() -> Vec<Way> {
             );
             &["copies"]
         }),
-        way("meta.properties from each running node", without_format_commands, |at| {
+        way("each running node's meta.properties", without_format_commands, |at| {
             save(at, MACHINES);
             for host in SERVICES {
                 fs::remove_file(at.join("kraftlint-nodes").join(host).join("server.properties")).unwrap();

@@ -182,17 +182,37 @@ impl<'e, 'm> Election<'e, 'm> {
             return None;
         }
 
-        let Some(voters) = roster.voters() else { return Some(Ending::without(stopped)) };
+        let Some(mut voters) = roster.voters() else { return Some(Ending::without(stopped)) };
+        let made_up = self.made_up_voters();
+        if !made_up.is_empty() {
+            let others = roster.nodes.iter().filter(|node| !made_up.contains(&node.at));
+            voters = others.filter_map(|node| Some(self.lists.get(&node.at)?.len())).max().unwrap_or(voters);
+        }
+
         // A broker that has taken the id of a running controller costs the quorum no vote.
         let running = HashSet::from_iter(roster.controllers().filter(|node| self.runs(node)).map(Node::id));
         let is_lost =
             |node: &&Node| self.is_voter(node) && (may_be_controller(node) || !running.contains(&node.id()));
         let lost = match stopped.iter().any(|node| node.is_for_each_voter()) {
             true => voters,
-            false => roster.count(stopped.iter().copied().filter(is_lost)),
+            false => roster
+                .count(stopped.iter().copied().filter(is_lost).filter(|node| !made_up.contains(&node.at))),
         };
         let left = voters.saturating_sub(lost);
         Some(if left > voters / 2 { Ending::without(stopped) } else { Ending::Fails(too_few(left, voters)) })
+    }
+
+    /// The brokers that list themselves as voters, although the controllers' lists do not have them.
+    fn made_up_voters(&self) -> HashSet<NodeRef> {
+        let lists = self.roster.controllers().filter_map(|node| self.lists.get(&node.at));
+        let listed = HashSet::from_iter(lists.flat_map(HashMap::keys));
+        let mut found = HashSet::default();
+        for node in self.roster.nodes.iter().filter(|node| !may_be_controller(node) && self.is_voter(node)) {
+            if !listed.is_empty() && node.id().is_some_and(|id| !listed.contains(&id)) {
+                found.insert(node.at);
+            }
+        }
+        found
     }
 
     fn runs(&self, node: &Node) -> bool {
