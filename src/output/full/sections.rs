@@ -125,10 +125,12 @@ impl<'r> Fault<'r> {
         parts
     }
 
-    /// The least that must be allowed to fix it in every place; `None` if it cannot be fixed everywhere.
-    pub(in crate::output) fn fix(&self) -> Option<Safety> {
-        let one = |d: &Diagnostic| d.fixes.iter().map(|f| f.safety).min();
-        self.all().try_fold(one(self.first)?, |most, d| Some(most.max(one(d)?)))
+    /// Whether the summary offers a fix with this `safety`. It only does so if the fault can be fixed in every place.
+    pub(in crate::output) fn has_fix(&self, safety: Safety) -> bool {
+        let safest = |d: &Diagnostic| d.fixes.iter().map(|fix| fix.safety).min();
+        let Some(all) = self.all().map(safest).collect::<Option<Vec<_>>>() else { return false };
+        // The lines of different keys can be fixed one by one, unlike the same key on several nodes.
+        if self.subjects.is_empty() { all.iter().max() == Some(&safety) } else { all.contains(&safety) }
     }
 }
 
@@ -155,14 +157,14 @@ struct Series<'r> {
     severity: Severity,
     file: FileId,
     help: &'r str,
-    /// The summary only offers a fix that covers all places of a fault, and only calls it safe if it is safe in each.
-    fix: Option<Safety>,
+    /// The summary only offers a fix that covers all places of a fault.
+    has_fix: bool,
 }
 
 impl<'r> Series<'r> {
     fn of(d: &'r Diagnostic) -> Series<'r> {
-        let (file, fix) = (d.primary.span.file, d.fixes.iter().map(|fix| fix.safety).min());
-        Series { rule: d.rule(), severity: d.severity, file, help: &d.help, fix }
+        let (file, has_fix) = (d.primary.span.file, !d.fixes.is_empty());
+        Series { rule: d.rule(), severity: d.severity, file, help: &d.help, has_fix }
     }
 }
 

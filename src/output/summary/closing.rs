@@ -124,7 +124,7 @@ pub(crate) fn is_about_harm(finding: &Diagnostic) -> bool {
 
 /// How many of the printed findings have a fix with this `safety`, and the option that previews it.
 fn fixes(run: Run, safety: Safety, shown: &[&Fault<'_>]) -> Option<String> {
-    let number = shown.iter().filter(|fault| fault.fix() == Some(safety)).count();
+    let number = shown.iter().filter(|fault| fault.has_fix(safety)).count();
     // The safe fixes that are left after `--fix` cannot be applied.
     if number == 0 || safety == Safety::Safe && run.fixed.is_some() {
         return None;

@@ -18,7 +18,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
         trial("summaries::findings in a file keep their sentences", output_file),
         trial("summaries::the last resort is for who asks", last_resort),
         trial("summaries::a problem on many lines is printed once", repeated_problem),
-        trial("summaries::a safe fix is not merged with an unsafe one", safe_and_unsafe_fix),
+        trial("summaries::a merged finding offers both its safe and its unsafe fixes", safe_and_unsafe_fix),
         trial("summaries::clients of different brokers are not merged", clients_of_different_brokers),
         trial("summaries::a broker with the id of the controller is no lost voter", broker_with_voter_id),
         trial("summaries::a broker that lists itself does not enlarge the quorum", broker_that_lists_itself),
@@ -66,14 +66,15 @@ fn output_file(c: &mut Complaints) {
 }
 
 fn repeated_problem(c: &mut Complaints) {
-    let lines = "num.io.threads=8 # disks\nnum.partitions=3 # topics\nbackground.threads=9 # tasks\nlog.dirs";
+    let lines =
+        "num.io.threads=8 # disks\nnum.partitions=3 # topics\nlog.retention.hours=1 # short\nlog.dirs";
     let folder = on_disk(scenes::edited(scenes::servers(), &[(1, "log.dirs", lines)]));
     let ran = run::run(folder.path(), &["."]);
     c.equal("findings for people", &1, &ran.out.matches("[KL006]").count());
-    c.has(&ran.out, &["num.io.threads", "(num.partitions)", "(background.threads)"]);
+    c.has(&ran.out, &["num.io.threads", "(num.partitions)", "(log.retention.hours)"]);
 
     let ran = run::run(folder.path(), &["--format", "concise"]);
-    c.has(&ran.out, &["the same applies to background.threads and num.partitions"]);
+    c.has(&ran.out, &["the same applies to log.retention.hours and num.partitions"]);
 
     let ran = run::run(folder.path(), &["--format", "github"]);
     c.equal("findings for programs", &3, &ran.out.lines().filter(|line| line.contains("KL006")).count());
@@ -82,7 +83,9 @@ fn repeated_problem(c: &mut Complaints) {
 fn safe_and_unsafe_fix(c: &mut Complaints) {
     let lines = "num.partitions=3 # topics\nlog.retention.hours=4 # short\nlog.dirs";
     let folder = on_disk(scenes::edited(scenes::servers(), &[(1, "log.dirs", lines)]));
-    c.has(&run::run(folder.path(), &["."]).err, &["1 safe fix is available", "1 unsafe fix is available"]);
+    let ran = run::run(folder.path(), &["."]);
+    c.equal("findings", &1, &ran.out.matches("[KL006]").count());
+    c.has(&ran.err, &["1 safe fix is available", "1 unsafe fix is available"]);
 }
 
 fn clients_of_different_brokers(c: &mut Complaints) {
