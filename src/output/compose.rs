@@ -282,7 +282,9 @@ fn volume(mount: &reading::compose::Mount, path_base: &PathBase) -> Value {
         MountSource::Bind(text, None) | MountSource::Volume(text) | MountSource::Named(text) => {
             Some(text.as_str().into())
         }
-        MountSource::Anonymous | MountSource::Content(_) | MountSource::Other => None,
+        MountSource::Anonymous | MountSource::Content(_) | MountSource::Variable(_) | MountSource::Other => {
+            None
+        }
     };
     if let Some(source) = source {
         map.insert("source".into(), source.into());

@@ -2,13 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use super::data_location;
 use super::difference::{Difference, Kind};
 use super::pair::Pair;
 use super::parts::first_other_value;
 use super::project;
 use super::side::Side;
 use engine::cluster::inputs::Takes;
-use engine::cluster::storage::disks::{Disk, dir_at};
+use engine::cluster::storage::disks::Disk;
+use engine::cluster::storage::locate::dir_at;
+use engine::cluster::storage::partly_known::{self, PartlyKnown, with_variable_names};
 use engine::cluster::{Node, Process};
 use engine::effective::Value;
 use engine::subject::Subject;
@@ -30,6 +33,7 @@ pub(super) fn compare(pair: &mut Pair<'_, '_>) {
     compare_words(pair, Subject::Command, command);
     compare_words(pair, Subject::field("health check"), health_check);
     project::compare(pair);
+    data_location::compare(pair);
 
     // The inputs of a pod have its whole template, so they say whether it is replaced.
     let has_changed = pair.differences.iter().skip(known).any(|difference| difference.needs_restart);
@@ -156,6 +160,13 @@ fn add_mounts(parts: &mut Parts, side: Side<'_, '_>, process: &Process, with_dat
 /// `volume shop_data` or `./secrets:ro`
 fn mount_source(side: Side<'_, '_>, mount: &Mount, has_data: bool) -> String {
     let source = match &mount.source {
+        MountSource::Bind(written, _) | MountSource::Variable(written)
+            if has_data && written.known().is_none() =>
+        {
+            let PartlyKnown { text, references } =
+                PartlyKnown::new(written.slice(), &side.model().hole_sources);
+            with_variable_names(&partly_known::normalise(&text), &references)
+        }
         MountSource::Bind(written, _) if written.as_str().starts_with(['/', '~', HOLE]) => {
             path::normalise(written.as_str())
         }
@@ -167,7 +178,7 @@ fn mount_source(side: Side<'_, '_>, mount: &Mount, has_data: bool) -> String {
         },
         MountSource::Named(name) => name.to_string(),
         MountSource::Anonymous => "volume".to_owned(),
-        MountSource::Content(_) | MountSource::Other => "mount".to_owned(),
+        MountSource::Content(_) | MountSource::Variable(_) | MountSource::Other => "mount".to_owned(),
     };
 
     if mount.read_only { format!("{source}:ro") } else { source }

@@ -8,6 +8,7 @@
 //! 3. `rollout` simulates the steps in the model, and gives the verdict with its `notes`.
 
 mod container;
+mod data_location;
 mod deployers;
 mod difference;
 mod document;

@@ -3,7 +3,7 @@
 use super::difference::Kind;
 use super::pair::Pair;
 use engine::cluster::project_name::ProjectName;
-use engine::cluster::storage::disks::has_guessed_name;
+use engine::cluster::storage::locate::has_guessed_name;
 use engine::effective::Value;
 use engine::subject::Subject;
 

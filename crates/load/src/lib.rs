@@ -27,6 +27,7 @@ mod saved_nodes;
 mod setup_scripts;
 
 mod example_variables;
+mod hole_sources;
 mod project_names;
 mod release;
 mod start_environments;

@@ -6,9 +6,10 @@ use crate::saved_nodes::Homes;
 use crate::shared::names::Names;
 use crate::shared::prelude::*;
 use crate::{
-    application, commands, container, deploy_effects, discover, doubts, example_variables, group, host,
-    node_inputs, overlooked_nodes, partial_input, project_names, referenced_paths, release, saved_state,
-    select, setup_scripts, size_limits, start_environments, test_data, unknown_variables, unread,
+    application, commands, container, deploy_effects, discover, doubts, example_variables, group,
+    hole_sources, host, node_inputs, overlooked_nodes, partial_input, project_names, referenced_paths,
+    release, saved_state, select, setup_scripts, size_limits, start_environments, test_data,
+    unknown_variables, unread,
 };
 use model::finished::{Finished, View};
 use model::{Loaded, Places};
@@ -107,6 +108,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
 
     deploy_effects::find_erasures_at_start(&mut model);
     if options.is_compared {
+        hole_sources::add(&reader.sources, &mut model);
         let on_hosts = project_names::add(&reader, &mut model, &clusters, &found.files);
         platform::launch::add_deploys(&mut reader, &mut model, &on_hosts);
         deploy_effects::collect(&reader, &mut model, &manifests.objects);

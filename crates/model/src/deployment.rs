@@ -64,6 +64,8 @@ pub struct Deployment {
     pub platform: Platform,
     /// Its name on the platform, if that is known.
     pub name: Option<String>,
+    /// The name of a Compose project, if it contains an unknown variable.
+    pub unknown_name: Option<Text>,
     /// Relative paths start here.
     pub folder: String,
     /// The folder where it is started, if that is a different one. Several folders may start the same files.

@@ -13,6 +13,8 @@ pub struct ProjectName {
     pub may_be_replaced: bool,
     /// Its files put `${COMPOSE_PROJECT_NAME}` into other names.
     pub is_interpolated: bool,
+    /// A command names its file in another folder, so `${PWD}` may not be the folder of the project.
+    pub may_run_elsewhere: bool,
     /// Where it runs, if a script shows that.
     pub site: Option<Site>,
 }

@@ -28,6 +28,7 @@ use crate::scripted::Scripted;
 use crate::scripts::Scripts;
 use crate::stage::{Stage, Stages};
 use crate::start_environment::StartEnvironment;
+use crate::storage::partly_known::HoleSources;
 use crate::strimzi_details::StrimziDetails;
 use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
 use crate::unknown_variable::UnknownVariable;
@@ -79,6 +80,9 @@ pub struct Model {
     start_environments: HashMap<DeploymentRef, Vec<StartEnvironment>>,
     /// The Compose variables without a known value, by the spans that use them for the ids or the voters of a node.
     unknown_variables: HashMap<Span, UnknownVariable>,
+    /// What the holes in the data locations of nodes stand for. Only collected when two revisions are compared.
+    #[doc(hidden)]
+    pub hole_sources: HoleSources,
     /// Facts that the loader inferred but could not prove.
     pub(crate) inferred: Inferred,
     /// What the files saved from running nodes have added.

@@ -151,6 +151,8 @@ pub enum MountSource {
     Named(Text),
     /// `configs.x.content`: the text itself.
     Content(Text),
+    /// A source such as `${DATA}`, which may be a path on the host or the name of a volume.
+    Variable(Text),
     /// Unknown: an external config, a tmpfs or a hole.
     Other,
 }

@@ -8,14 +8,26 @@ use model::{Endpoint, EndpointKind, Instance, Networking, Parsed, Phase, Platfor
 use reading::compose::{Attachment, Project, Service};
 
 pub(crate) fn deployment(platform: Platform, project: Project) -> Deployment {
-    let Project { name, folder, home, files, env_files, services, networks, volumes, fragment, problems } =
-        project;
+    let Project {
+        name,
+        unknown_name,
+        folder,
+        home,
+        files,
+        env_files,
+        services,
+        networks,
+        volumes,
+        fragment,
+        problems,
+    } = project;
     let processes = services.into_iter().map(process).collect();
     Deployment {
         is_made: false,
         host: None,
         platform,
         name,
+        unknown_name,
         folder,
         home,
         files,

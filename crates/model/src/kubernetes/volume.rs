@@ -11,6 +11,8 @@ pub struct PodVolume {
     pub target: Text,
     /// What keeps its files.
     pub backing: Backing,
+    /// Its `claimName` or `hostPath.path` as one hole, if a template fills that in.
+    pub unknown_source: Option<Text>,
     /// The folder of the volume that is mounted; empty for all of it.
     pub folder: String,
     /// `subPath`: only a folder of the volume is mounted.

@@ -4,6 +4,7 @@ use crate::node::{Lookup, Node, image_facts};
 use knowledge::image::LogDirs;
 use knowledge::kafka::setting::{Origin, Setting};
 use reading::source::Span;
+use reading::text::Slice;
 
 /// A directory that holds data.
 pub struct Dir<'n> {
@@ -26,6 +27,15 @@ pub(super) fn with_relative(node: &Node) -> Option<Vec<Dir<'_>>> {
     let is_plain = |path: &str| !path.is_empty() && !path.contains(['$', '{', '%', '<', '@']);
     let is_known = |dir: &Dir<'_>| dir.path.starts_with('/') || (is_on_host && is_plain(dir.path));
     as_written(node).filter(|all| all.iter().all(is_known))
+}
+
+/// The entries of `log.dirs` and `metadata.log.dir`, even if they have unknown parts. Each says whether it holds partitions.
+pub(super) fn partly_known_dirs(node: &Node) -> Vec<(Slice<'_>, bool)> {
+    let set = |key: &str| node.settings.get(key).filter(|s| !s.value.as_str().trim().is_empty());
+    let Some(list) = set("log.dirs").or_else(|| set("log.dir")) else { return Vec::new() };
+    let mut dirs = Vec::from_iter(list.value.slice().split(b',').map(|dir| (dir.trim(), true)));
+    dirs.extend(set("metadata.log.dir").map(|setting| (setting.value.slice().trim(), false)));
+    dirs
 }
 
 fn as_written<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {

@@ -3,7 +3,9 @@
 pub mod dirs;
 pub mod disks;
 pub mod keeper;
+pub mod locate;
 pub mod mounts;
 pub(crate) mod nesting;
+pub mod partly_known;
 pub mod rights;
 pub mod volumes;

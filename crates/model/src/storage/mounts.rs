@@ -30,8 +30,5 @@ pub fn has_named_mount(process: &Process, path: &str) -> bool {
 
 /// True when a mount's target or source is not known.
 pub fn has_unknown_mount(process: &Process) -> bool {
-    process.mounts.iter().any(|m| {
-        m.target.slice().has_hole()
-            || matches!((&m.source, m.kind), (MountSource::Other, MountKind::Volume(None)))
-    })
+    process.mounts.iter().any(|m| m.target.slice().has_hole() || m.kind == MountKind::Volume(None))
 }

@@ -109,6 +109,10 @@ pub(super) fn load(
     let networks = resources::networks(&mut state, &model);
     let volumes = volumes::declared(&mut state, &model);
     let name = state.scope(0).variables.known(NAME).map(str::to_owned);
+    let unknown_name = match state.scope(0).variables.lookup(NAME) {
+        Value::Set(text) if name.is_none() => Some(text.clone()),
+        _ => None,
+    };
     let partly_seen = state.problems.list.iter().any(may_hide_declarations);
 
     let mut services: Vec<_> = services.into_iter().map(|r| r.service).collect();
@@ -117,6 +121,7 @@ pub(super) fn load(
     templates(&state, &selected_profiles, &mut services);
     let project = Project {
         name,
+        unknown_name,
         folder: spec.folder.clone(),
         home: spec.home.clone(),
         files: spec.files.clone(),

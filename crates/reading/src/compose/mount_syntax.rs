@@ -142,7 +142,7 @@ pub(super) fn short(text: &Text, folder: &str) -> Result<Found, String> {
     if known.starts_with(HOLE) {
         // The name of a volume has no slash, so this is a path, whatever it starts with.
         let is_path = known.contains('/');
-        let source = if is_path { MountSource::Bind(source, None) } else { MountSource::Other };
+        let source = if is_path { MountSource::Bind(source, None) } else { MountSource::Variable(source) };
         return with_mode(plain(target, source, if is_path { BIND } else { MountKind::Volume(None) }));
     }
     let mut chars = known.chars();

@@ -11,6 +11,8 @@ use crate::text::Text;
 pub struct Project {
     /// Its name: `COMPOSE_PROJECT_NAME`, `name:` or the folder's. `None` if it is unknown.
     pub name: Option<String>,
+    /// Its name, if that contains an unknown variable.
+    pub unknown_name: Option<Text>,
     /// The project directory: relative paths start here.
     pub folder: String,
     /// The folder where Compose is started, if it is a different one: its `.env` names the files. Several

@@ -10,7 +10,8 @@ use crate::base::prelude::*;
 use knowledge::image::LogDirs;
 use model::project_name::ProjectName;
 use model::storage::dirs::log_dirs_setting;
-use model::storage::disks::{DataDir, Disk, dir_at, has_guessed_name, on_host};
+use model::storage::disks::{DataDir, Disk};
+use model::storage::locate::{dir_at, has_guessed_name, on_host};
 
 /// The edits that lead the later node to `from` again. Their first sentence starts with `lead`, which may be empty.
 pub(crate) fn keep(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, lead: &str) -> Advice {
@@ -108,8 +109,12 @@ fn old_mount(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, now: &DataD
         (MountSource::Bind(written, Some(found)), _) if is_compose && written.as_str().starts_with('.') => {
             relative_mount(cx, pair, written.as_str(), found, target)?
         }
-        (MountSource::Bind(written, _), _) => {
-            format!("mount the old folder: `{}:{target}`.", written.known()?)
+        (MountSource::Bind(written, _) | MountSource::Variable(written), _) => {
+            let folder = cx.before.model.spell_out(written);
+            if folder.contains(HOLE) {
+                return None;
+            }
+            format!("mount the old folder: `{folder}:{target}`.")
         }
         _ => return None,
     })

@@ -11,8 +11,9 @@ use super::target::{AS_STARTED, ComposeCall, option_words};
 use crate::base::context::revision::Revision;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
-use model::storage::disks::{DataDir, dir_at};
+use model::storage::disks::DataDir;
 use model::storage::keeper::{Keeper, keeper};
+use model::storage::locate::dir_at;
 use model::swarm::is_in_swarm;
 
 /// A partition folder proves nothing: a node that never served has them too, with empty segments.

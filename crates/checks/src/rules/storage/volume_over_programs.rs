@@ -6,7 +6,7 @@ use crate::base::wording::keep_disk::{leaves_files_in_place, terms};
 use knowledge::image::scripts::start_scripts;
 use model::container_files::stock_image;
 use model::storage::dirs::{Dir, dirs};
-use model::storage::disks::dir_at;
+use model::storage::locate::dir_at;
 use model::storage::volumes::volume_at;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {

@@ -183,6 +183,7 @@ impl<'m> Mounted<'m> {
 
         PodVolume {
             backing: self.backing(ordinal),
+            unknown_source: self.unknown_source(),
             folder: self.text(self.mount.at("subPath")) + self.mount.str("subPathExpr"),
             is_part: self.mount.has("subPath") || self.mount.has("subPathExpr"),
             claim: (self.claim.is_some() && bound.is_none())
@@ -194,6 +195,12 @@ impl<'m> Mounted<'m> {
             name: self.name,
             target: self.target,
         }
+    }
+
+    fn unknown_source(&self) -> Option<Text> {
+        let fields = ["persistentVolumeClaim.claimName", "hostPath.path"];
+        let field = fields.into_iter().find(|field| self.volume.has(field))?;
+        Some(fixed::uniform(self.volume.at(field), &self.name)).filter(|source| source.known().is_none())
     }
 
     fn backing(&self, ordinal: Option<u32>) -> Backing {

@@ -7,7 +7,7 @@ use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
 use model::Platform;
 use model::launch::{Disks, StartOptions};
-use model::storage::disks::behind_mount;
+use model::storage::locate::behind_mount;
 use reading::compose::Start;
 use reading::text::Holes as _;
 

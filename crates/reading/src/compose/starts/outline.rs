@@ -97,7 +97,7 @@ pub(super) fn source(mount: &Mount) -> &str {
         | MountSource::Volume(text)
         | MountSource::Named(text)
         | MountSource::Content(text) => text.as_str(),
-        MountSource::Anonymous | MountSource::Other => "",
+        MountSource::Anonymous | MountSource::Variable(_) | MountSource::Other => "",
     }
 }
 

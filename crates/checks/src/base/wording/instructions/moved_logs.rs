@@ -16,7 +16,8 @@ use crate::base::wording::on_disk::{Container, MOST_COMMANDS, path_as_word};
 use crate::base::wording::start_variables::NodeStarts;
 use crate::base::wording::target::{ComposeCall, option_words};
 use model::EndpointKind;
-use model::storage::disks::{DataDir, dir_at, has_guessed_name};
+use model::storage::disks::DataDir;
+use model::storage::locate::{dir_at, has_guessed_name};
 
 const LOG: &str = "__cluster_metadata-0";
 const AS_ROOT: &str = " on the host, as root";

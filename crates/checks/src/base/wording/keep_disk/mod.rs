@@ -10,7 +10,7 @@ use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
 use container::in_container;
 use data::{Data, USUAL_FOLDER};
-use model::storage::disks::dir_at;
+use model::storage::locate::dir_at;
 use model::storage::volumes::is_shared;
 use pod::{in_bitnamis_values, in_pod};
 use reading::container::MountKind;

@@ -2,6 +2,7 @@
 
 mod declared_volume;
 mod options;
+mod variable_in_path;
 
 use super::advice::TO_MOVE;
 use super::image_family_changed;
@@ -13,7 +14,8 @@ use crate::base::changes::view::{ChangedDirs, Pair};
 use crate::base::prelude::*;
 use crate::base::wording::{old_disks, old_place};
 use model::project_name::{NameSource, ProjectName};
-use model::storage::disks::{DataDir, Disk, has_guessed_name};
+use model::storage::disks::{DataDir, Disk};
+use model::storage::locate::has_guessed_name;
 use model::storage::mounts::is_at_or_below;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
@@ -28,6 +30,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
         }
     }
     out.extend(once_per_place(of_commands));
+    out.extend(cx.pairs().filter_map(|pair| variable_in_path::judge(cx, pair)));
 }
 
 fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
@@ -104,7 +107,9 @@ fn moved(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, from: &DataDir<'_>, to
 
     // If the path is the same, it is the mount that has changed.
     let finding = match to.mount.map(|mount| &mount.source) {
-        Some(MountSource::Volume(name) | MountSource::Bind(name, _)) if to.path == from.path => {
+        Some(MountSource::Volume(name) | MountSource::Bind(name, _) | MountSource::Variable(name))
+            if to.path == from.path =>
+        {
             Finding::at(Code::KL952, name.slice(), message)
         }
         _ => Finding::new(Code::KL952, to.set.unwrap_or(new.anchor), message),
@@ -144,7 +149,9 @@ fn other_folder_on_host<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'_>) -> 
 }
 
 fn contains(outer: &DataDir<'_>, inner: &DataDir<'_>) -> bool {
-    outer.disk == inner.disk && (outer.inside.is_empty() || is_at_or_below(&inner.inside, &outer.inside))
+    outer.disk == inner.disk
+        && inner.references.starts_with(&outer.references)
+        && (outer.inside.is_empty() || is_at_or_below(&inner.inside, &outer.inside))
 }
 
 /// The node has one directory less for its partitions.

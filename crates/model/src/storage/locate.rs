@@ -1,0 +1,374 @@
+//! Follows each data directory of a node through its mounts to the disk that holds it.
+
+use super::dirs::{partly_known_dirs, with_relative};
+use super::disks::{DataDir, Disk, PathStart};
+use super::keeper::{Keeper, keeper};
+use super::mounts::is_at_or_below;
+use super::partly_known::{PartlyKnown, WORKING_DIRECTORY, normalise, with_variable_names};
+use crate::deployment::{Deployment, Platform, Process};
+use crate::kubernetes::pod::Pod;
+use crate::kubernetes::volume::Backing;
+use crate::node::Node;
+use crate::project_name::ProjectName;
+use crate::tables::Model;
+use reading::container::{Mount, MountKind, MountSource};
+use reading::source::path;
+use reading::text::{HOLE, Text};
+
+/// A folder on a disk. The fields mean the same as in [`DataDir`].
+struct Location<'m> {
+    disk: Disk,
+    inside: String,
+    references: Vec<String>,
+    start: Option<PathStart<'m>>,
+}
+
+impl<'m> Location<'m> {
+    fn root_of(disk: Disk, references: Vec<String>) -> Location<'m> {
+        Location { disk, inside: String::new(), references, start: None }
+    }
+
+    fn unknown() -> Location<'m> {
+        Location::root_of(Disk::Unknown, Vec::new())
+    }
+
+    fn in_container() -> Location<'m> {
+        Location::root_of(Disk::Temporary, Vec::new())
+    }
+
+    fn on_machine(folder: PartlyKnown) -> Location<'m> {
+        let disk = if is_at_or_below(&folder.text, "/tmp") { Disk::Temporary } else { Disk::Machine };
+        Location { inside: normalise(&folder.text), ..Location::root_of(disk, folder.references) }
+    }
+
+    /// The location of `folder` below this one. Places in a container and unknown places have no folders.
+    fn join(mut self, folder: PartlyKnown) -> Location<'m> {
+        let is_nowhere =
+            self.disk == Disk::Unknown || (self.disk == Disk::Temporary && self.inside.is_empty());
+        if is_nowhere || folder.text.is_empty() {
+            return self;
+        }
+        self.inside = normalise(&path::child(&self.inside, &folder.text));
+        self.references.extend(folder.references);
+        if self.disk == Disk::Machine && is_at_or_below(&self.inside, "/tmp") {
+            self.disk = Disk::Temporary;
+        }
+        self
+    }
+}
+
+fn known(text: impl Into<String>) -> PartlyKnown {
+    PartlyKnown { text: text.into(), references: Vec::new() }
+}
+
+impl Model {
+    /// The data directories of a node, without duplicates. Empty if one of their paths is unknown.
+    pub fn data_dirs<'m>(&'m self, node: &'m Node) -> Vec<DataDir<'m>> {
+        let mut all = with_relative(node).unwrap_or_default();
+        let has_own =
+            node.settings.get("metadata.log.dir").is_some_and(|s| !s.value.as_str().trim().is_empty());
+        let own = if has_own { all.pop() } else { None };
+        let metadata = if node.is_kraft() { own.as_ref().or(all.first()).map(|dir| dir.path) } else { None };
+
+        let partitions = all.len();
+        all.extend(own.filter(|own| all.iter().all(|dir| dir.path != own.path)));
+        let located = all.into_iter().enumerate().map(|(at, dir)| DataDir {
+            set: dir.set,
+            has_partitions: at < partitions,
+            has_metadata: metadata == Some(dir.path),
+            ..dir_at(self, node, dir.path)
+        });
+        located.collect()
+    }
+
+    /// A part of a data location, with the names of its unknown variables in place of its holes.
+    pub fn spell_out(&self, value: &Text) -> String {
+        let PartlyKnown { text, references } = PartlyKnown::new(value.slice(), &self.hole_sources);
+        with_variable_names(&text, &references)
+    }
+
+    /// Whether the node certainly has data on a persistent disk.
+    pub fn keeps_data(&self, node: &Node) -> bool {
+        match &node.member {
+            Some(member) => member.keeps_data,
+            None => self.data_dirs(node).iter().any(DataDir::lasts),
+        }
+    }
+}
+
+/// The directories that a node sets, if their paths contain unknown variables. They can be compared with those of another
+/// revision, but no command can name them, so [`Model::data_dirs`] leaves them out.
+pub fn dirs_with_variables<'m>(model: &'m Model, node: &'m Node) -> Vec<DataDir<'m>> {
+    let mut dirs = Vec::new();
+    for (written, has_partitions) in partly_known_dirs(node) {
+        let path = match written.known() {
+            // A property file has `${DATA}/kafka`, which a script fills in.
+            Some(template) => PartlyKnown::parse(template),
+            None => PartlyKnown::new(written, &model.hole_sources),
+        };
+        let dir = located(model, node, written.as_str().trim_end_matches('/'), path);
+        dirs.push(DataDir { set: Some(written.span()), has_partitions, ..dir });
+    }
+    dirs
+}
+
+/// The directory that a node would have at `path`.
+pub fn dir_at<'m>(model: &'m Model, node: &Node, path: &'m str) -> DataDir<'m> {
+    located(model, node, path, known(path))
+}
+
+fn located<'m>(model: &'m Model, node: &Node, written: &'m str, path: PartlyKnown) -> DataDir<'m> {
+    let mount = model.process_of(node).and_then(|process| process.mount_at(written));
+    let mut location = Locator { model, node }.locate(written, &path, mount);
+    if location.disk == Disk::Unknown || (location.disk == Disk::Temporary && location.inside.is_empty()) {
+        location.references = path.references;
+    }
+    let Location { disk, inside, references, start } = location;
+    DataDir {
+        path: written,
+        disk,
+        inside,
+        references,
+        start,
+        mount,
+        set: None,
+        has_partitions: false,
+        has_metadata: false,
+    }
+}
+
+struct Locator<'m, 'n> {
+    model: &'m Model,
+    node: &'n Node,
+}
+
+impl<'m> Locator<'m, '_> {
+    fn read(&self, value: &Text) -> PartlyKnown {
+        PartlyKnown::new(value.slice(), &self.model.hole_sources)
+    }
+
+    fn locate(&self, written: &str, path: &PartlyKnown, mount: Option<&Mount>) -> Location<'m> {
+        let Locator { model, node } = *self;
+        let Some((process, deployment)) = model.process_of(node).zip(model.deployment_of(node.process))
+        else {
+            if node.run_volumes.is_empty() {
+                return Location::on_machine(path.clone());
+            }
+            return self.in_toolbox(path).unwrap_or_else(Location::unknown);
+        };
+        if deployment.is_workflow() {
+            return Location::in_container();
+        }
+        if matches!(deployment.platform, Platform::Dockerfile)
+            || may_be_below_other_mount(process, mount, path)
+        {
+            return Location::unknown();
+        }
+        let Some(below_mount) = self.below_mount(path, mount) else { return Location::unknown() };
+
+        // Some runtimes ignore the volumes that an image declares, so a claim above one may have the data.
+        if deployment.is_kubernetes() {
+            return model
+                .pod(node)
+                .map_or_else(Location::unknown, |pod| self.in_pod(pod, written))
+                .join(below_mount);
+        }
+        let source = match (keeper(node, process, written), mount.map(|mount| (&mount.source, mount.kind))) {
+            (_, Some((MountSource::Named(_), _) | (MountSource::Other, MountKind::Volume(None)))) => {
+                Location::unknown()
+            }
+            (Keeper::Other, Some((MountSource::Variable(source), _))) => {
+                self.in_bind(deployment, source, None)
+            }
+            (Keeper::Named, Some((MountSource::Volume(key), _))) => self.in_volume(deployment, key),
+            (Keeper::Named, Some((MountSource::Bind(source, found), _))) => {
+                self.in_bind(deployment, source, found.as_deref())
+            }
+            _ => Location::in_container(),
+        };
+        source.join(below_mount)
+    }
+
+    /// The part of `path` below the target of its mount. `None` if the two start with different variables.
+    fn below_mount(&self, path: &PartlyKnown, mount: Option<&Mount>) -> Option<PartlyKnown> {
+        let target = mount.map(|mount| self.read(&mount.target)).unwrap_or_default();
+        let text = path.text.strip_prefix(target.text.trim_end_matches('/'))?.trim_matches('/').to_owned();
+        let references = path.references.strip_prefix(target.references.as_slice())?.to_vec();
+        Some(PartlyKnown { text, references })
+    }
+
+    /// The host folder that a container mounts. Among the checked files, `source` leads to `found`.
+    fn in_bind(&self, deployment: &'m Deployment, source: &Text, found: Option<&str>) -> Location<'m> {
+        let written = source.as_str();
+        // Outside Windows, this is another folder than the same path with slashes.
+        if let Some(found) = found.filter(|_| written.contains('\\') && !written.starts_with('/')) {
+            return Location::on_machine(known(format!(".\\{}", found.replace('/', "\\"))));
+        }
+
+        let mut folder = self.read(source);
+        let starts_in_working_directory = folder.text.starts_with(HOLE)
+            && folder.references.first().is_some_and(|first| first == WORKING_DIRECTORY);
+        let is_compose = matches!(deployment.platform, Platform::Compose);
+        let start =
+            (is_compose && (starts_in_working_directory || written.starts_with('.'))).then_some(PathStart {
+                project_folder: &deployment.folder,
+                is_working_directory: starts_in_working_directory,
+            });
+        let may_run_elsewhere =
+            ProjectName::of(self.model, self.node).is_some_and(|own| own.may_run_elsewhere);
+        if is_compose && starts_in_working_directory && !may_run_elsewhere {
+            folder.text = folder.text.replacen(HOLE, ".", 1);
+            folder.references.remove(0);
+        }
+
+        let in_project = start
+            .filter(|_| folder.text.starts_with('.'))
+            .map(|_| path::join(&deployment.folder, &folder.text));
+        let found = found.filter(|_| !starts_in_working_directory).or(in_project.as_deref());
+        let location = match on_host(self.model, self.node, &folder.text, found) {
+            Some(text) => Location::on_machine(PartlyKnown { text, ..folder }),
+            // A checkout in /tmp says nothing about the folder in which the project runs.
+            None if folder.text.starts_with('.') => Location {
+                inside: normalise(found.unwrap_or(&folder.text)),
+                ..Location::root_of(Disk::Machine, folder.references)
+            },
+            None => {
+                Location::on_machine(PartlyKnown { text: found.unwrap_or(&folder.text).to_owned(), ..folder })
+            }
+        };
+        Location { start, ..location }
+    }
+
+    /// The engine knows a volume by the name that the files fix, or else by its key behind the name of the project.
+    fn in_volume(&self, deployment: &'m Deployment, key: &Text) -> Location<'m> {
+        let declared = deployment.volume(key);
+        if let Some(device) = declared.and_then(|volume| volume.device.as_ref()) {
+            if device.as_str() == "tmpfs" {
+                return Location::in_container();
+            }
+            return self.in_bind(deployment, device, None);
+        }
+        if let Some(fixed) = declared.and_then(|volume| volume.fixed_name.as_ref()) {
+            let name = self.read(fixed);
+            return Location::root_of(Disk::Volume(name.text), name.references);
+        }
+
+        let (project, key) = (self.project_name(deployment), self.read(key));
+        let name = format!("{}_{}", project.text, key.text);
+        Location::root_of(Disk::Volume(name), [project.references, key.references].concat())
+    }
+
+    fn project_name(&self, deployment: &Deployment) -> PartlyKnown {
+        if let Some(name) = ProjectName::likeliest(self.model, self.node) {
+            return known(name);
+        }
+        let Some(written) = &deployment.unknown_name else {
+            return PartlyKnown { text: HOLE.to_string(), references: vec![String::new()] };
+        };
+        let name = self.read(written);
+        // Compose converts the name to lower case.
+        PartlyKnown { text: name.text.to_lowercase(), ..name }
+    }
+
+    /// For a node that `docker exec` starts: where the `-v` of its container put a directory.
+    fn in_toolbox(&self, dir: &PartlyKnown) -> Option<Location<'m>> {
+        let mut mounts = Vec::new();
+        for option in &self.node.run_volumes {
+            let mut parts = option.slice().split(b':');
+            mounts.extend(parts.next().zip(parts.next().map(|target| target.as_str())));
+        }
+        mounts.retain(|(_, target)| is_at_or_below(&dir.text, target));
+
+        let (source, target) = mounts.into_iter().max_by_key(|(_, target)| target.len())?;
+        let text = dir.text.strip_prefix(target.trim_end_matches('/'))?.trim_start_matches('/').to_owned();
+        let source = PartlyKnown::new(source, &self.model.hole_sources);
+        let location = if source.text.contains('/') || source.text.starts_with(HOLE) {
+            Location::on_machine(source)
+        } else {
+            Location::root_of(Disk::Volume(source.text), source.references)
+        };
+        Some(location.join(PartlyKnown { text, references: dir.references.clone() }))
+    }
+
+    /// The folder of a pod's volume that is mounted at or above `path`.
+    fn in_pod(&self, pod: &Pod, path: &str) -> Location<'m> {
+        let volume = pod.volume_at(path);
+        let source = volume.and_then(|volume| volume.unknown_source.as_ref()).map(|source| self.read(source));
+        let filled_in = |name: &str| match &source {
+            Some(source) => {
+                let text = format!("{}{}", name.strip_suffix(HOLE).unwrap_or(name), source.text);
+                PartlyKnown { text, references: source.references.clone() }
+            }
+            None => with_unnamed_holes(name),
+        };
+
+        let location = match volume.map(|volume| &volume.backing) {
+            Some(Backing::Claim(name)) => {
+                let name = filled_in(name);
+                Location::root_of(Disk::Claim(name.text), name.references)
+            }
+            Some(Backing::Machine(folder)) => Location::on_machine(filled_in(folder)),
+            Some(Backing::Pod) | None if !pod.may_get_volumes => Location::in_container(),
+            _ => Location::unknown(),
+        };
+        location.join(with_unnamed_holes(volume.map_or("", |volume| volume.folder.trim_matches('/'))))
+    }
+}
+
+fn with_unnamed_holes(text: &str) -> PartlyKnown {
+    PartlyKnown { text: text.to_owned(), references: vec![String::new(); text.matches(HOLE).count()] }
+}
+
+/// Whether another mount than `own` may provide `path`, because the target of that mount, or the path itself, is partly unknown.
+fn may_be_below_other_mount(process: &Process, own: Option<&Mount>, path: &PartlyKnown) -> bool {
+    let known_start = path.text.split_once(HOLE).map(|(start, _)| start);
+    let mut others = process.mounts.iter().filter(|mount| own.is_none_or(|own| !std::ptr::eq(own, *mount)));
+    others.any(|mount| {
+        let may_follow_hole =
+            own.is_none() && known_start.is_some_and(|start| mount.path().starts_with(start));
+        mount.target.slice().has_hole() || may_follow_hole
+    })
+}
+
+/// Where a relative mount leads on the host, if a script shows that. Among the checked files, it leads to `found`.
+pub fn on_host(model: &Model, node: &Node, written: &str, found: Option<&str>) -> Option<String> {
+    let site = ProjectName::of(model, node)?.site.as_ref()?;
+    // An included file has its own folder.
+    let starts_in_project = found? == path::join(&model.deployment_of(node.process)?.folder, written);
+    (written.starts_with('.') && starts_in_project && !site.folder.contains(HOLE))
+        .then(|| path::join(&site.folder, written))
+}
+
+/// Is `dir` in a volume that is named after a project whose name is a guess?
+pub fn has_guessed_name(model: &Model, node: &Node, dir: &DataDir<'_>) -> bool {
+    let (Disk::Volume(name), Some(MountSource::Volume(key)), Some(project)) =
+        (&dir.disk, dir.mount.map(|mount| &mount.source), ProjectName::of(model, node))
+    else {
+        return false;
+    };
+    let declared = model.deployment_of(node.process).and_then(|deployment| deployment.volume(key));
+    if declared.is_some_and(|volume| volume.fixed_name.is_some()) {
+        project.is_guessed_in(name)
+    } else {
+        project.is_guess()
+    }
+}
+
+/// The volume or host folder that a container mounts, in the words of a message. `None` if it is unknown.
+pub fn behind_mount(deployment: &Deployment, mount: &Mount) -> Option<String> {
+    let on_machine = |folder: &str| Some(format!("{} on the host", path::normalise(folder)));
+    let key = match &mount.source {
+        MountSource::Volume(key) if key.known().is_some() => key,
+        MountSource::Bind(written, found) => return on_machine(found.as_deref().unwrap_or(written.known()?)),
+        _ => return None,
+    };
+    let declared = deployment.volume(key);
+    if let Some(device) = declared.and_then(|volume| volume.device.as_ref()) {
+        return on_machine(if device.as_str() == "tmpfs" { "" } else { device.as_str() });
+    }
+    Some(match (declared.and_then(|volume| volume.fixed_name.as_ref()), &deployment.name) {
+        (Some(fixed), _) => format!("the volume {fixed}"),
+        (None, Some(project)) => format!("the volume {project}_{key}"),
+        (None, None) => format!("the volume {HOLE}_{key}"),
+    })
+}
