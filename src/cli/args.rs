@@ -370,7 +370,7 @@ pub(super) struct RuleArgs {
     /// Disable these rules
     #[arg(long, value_name = "RULES", value_delimiter = ',', help_heading = "Rules")]
     pub(super) ignore: Vec<String>,
-    /// Lowest severity that fails the run. Data-loss findings can be warnings, which `error` lets through [default: warning]
+    /// Lowest severity that fails the run. A change that loses data fails it too, unless this is `never` [default: warning]
     #[arg(long, value_name = "SEVERITY", help_heading = "Rules")]
     pub(super) fail_on: Option<FailOn>,
     /// Fail if a check is skipped for lack of a file or value that you can supply (KL903). With `changes`, also fail on edits that need manual review

@@ -1,14 +1,17 @@
 //! `kraftlint changes`: read two revisions, plan, write.
 
+use std::collections::BTreeSet;
+
 use super::args::{Changes, ChangesFormat};
 use super::check::{fails_on_hints, nothing_found, options, outcome};
 use super::progress::Progress;
 use super::{Failure, Outcome, gate, print, read, saved_state, unmerged};
-use crate::input::{Input, baseline};
+use crate::input::{Input, baseline, node_files};
 use crate::invocation::{Command, Purpose};
 use crate::output::plan;
 use crate::plan::{Cluster, Plan, Verdict};
-use engine::diagnostic::Severity;
+use engine::diagnostic::layout::is_worsened;
+use engine::diagnostic::{Diagnostic, Severity};
 use engine::homes;
 use engine::nested::{self, Owners};
 use engine::rules::Revision;
@@ -39,6 +42,7 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     if !args.hints && !fails_on_hints(&input) && args.format != ChangesFormat::Json {
         after.report.diagnostics.retain(|d| d.severity > Severity::Info || d.code.is_about_change());
     }
+    leave_out_errors_of_untouched_clusters(&input, before, &mut after);
     let mut plan = Plan::new(before, &after);
     let has_news = remarks.has_news
         || !plan.findings.is_empty()
@@ -49,6 +53,7 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
         plan.root.clone_from(root);
     }
     plan.invocation = input.invocation.clone();
+    let on_ignored_files = remarks.on_ignored_files();
     plan.notes.extend(remarks.notes);
     plan.notes.extend(unmerged::note(&input, &after.report));
     plan.notes.extend(input.notes.iter().cloned());
@@ -56,10 +61,12 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
 
     // A merge brings many changes at once that were rolled out one by one, so only its own findings count.
     let objections = if input.known.merged.is_empty() {
-        objections(&plan, &input.settings, before, &after)
+        objections(&plan, &input.settings, before, &after, &remarks.ignored_files)
     } else {
         Vec::new()
     };
+    // This comes after the objections, because an ignored file only counts against the clusters that the change touches.
+    plan.unknown.extend(on_ignored_files);
     let outcome = if objections.iter().any(Objection::fails) {
         Outcome::Findings
     } else {
@@ -87,6 +94,27 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     // The process ends here, so freeing the memory would only take time.
     std::mem::forget((after, input));
     Ok(outcome)
+}
+
+/// An error from a git-ignored file is only part of the plan if the change touches its cluster, and so rolls the error out.
+fn leave_out_errors_of_untouched_clusters(input: &Input, before: &Revision, after: &mut Revision) {
+    let sources = &after.report.sources;
+    let may_be_old = |finding: &mut Diagnostic| {
+        input.is_error_without_history(finding, sources)
+            && input.known.old.knows(finding)
+            && !is_worsened(finding)
+    };
+    let errors = Vec::from_iter(after.report.diagnostics.extract_if(.., may_be_old));
+    if errors.is_empty() {
+        return;
+    }
+
+    let mut touched_nodes = BTreeSet::new();
+    for cluster in Plan::new(before, after).clusters.iter().filter(|cluster| cluster.is_touched()) {
+        touched_nodes.extend(cluster.nodes.later().map(|node| node.name.clone()));
+    }
+    let is_rolled_out = |error: &Diagnostic| error.nodes.iter().any(|node| touched_nodes.contains(node));
+    after.report.diagnostics.extend(errors.into_iter().filter(is_rolled_out));
 }
 
 /// The command that prints the whole plan. It names the commit by its hash, because the hook's commit moves `HEAD`.
@@ -129,6 +157,7 @@ fn objections<'s>(
     top: &'s Settings,
     before: &Revision,
     after: &'s Revision,
+    ignored_files: &BTreeSet<String>,
 ) -> Vec<Objection<'s>> {
     let owners = Owners::new(top, &after.model, &after.report.sources);
     let mut all =
@@ -138,12 +167,19 @@ fn objections<'s>(
     }
 
     for cluster in &plan.clusters {
+        let is_uncertain =
+            !cluster.unknown.is_empty() || (cluster.is_touched() && uses_any(cluster, after, ignored_files));
         for settings in settings_of_nodes(cluster, top, before, after) {
             all.extend(cluster.rollout.is_refused().then_some(Objection::Refusal(settings)));
-            all.extend((!cluster.unknown.is_empty()).then_some(Objection::Doubt(settings)));
+            all.extend(is_uncertain.then_some(Objection::Doubt(settings)));
         }
     }
     all
+}
+
+fn uses_any(cluster: &Cluster<'_>, after: &Revision, files: &BTreeSet<String>) -> bool {
+    let nodes = Vec::from_iter(cluster.nodes.later());
+    !files.is_empty() && !node_files::of_nodes(&nodes, &after.model, &after.report.sources).is_disjoint(files)
 }
 
 /// Those at the top if the cluster has no nodes.
@@ -154,8 +190,8 @@ fn settings_of_nodes<'s>(
     after: &Revision,
 ) -> Vec<&'s Settings> {
     let nodes = &cluster.nodes;
-    let later = nodes.kept.iter().chain(&nodes.added).map(|node| (node, after));
-    let all = later.chain(nodes.removed.iter().map(|node| (node, before)));
+    let later = nodes.later().map(|node| (node, after));
+    let all = later.chain(nodes.removed.iter().map(|node| (*node, before)));
     let found = Vec::from_iter(
         all.map(|(node, revision)| nested::at(top, homes::of_node(&revision.report.sources, node))),
     );

@@ -96,9 +96,13 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     if !args.quiet {
         explain_logs(&input, &report);
         notes.iter().for_each(|line| note(line));
-        let ways_out = [unmerged::note(&input, &report), baseline::note_on_move(&input, &report)];
+        let more = [
+            remarks.on_ignored_files(),
+            unmerged::note(&input, &report),
+            baseline::note_on_move(&input, &report),
+        ];
         for remark in
-            input.notes.iter().chain(&remarks.notes).chain(&remarks.unknown).chain(ways_out.iter().flatten())
+            input.notes.iter().chain(&remarks.notes).chain(&remarks.unknown).chain(more.iter().flatten())
         {
             note(&output::plain(&format!("note: {remark}")));
         }
@@ -123,6 +127,8 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
                 fixed: args.fix.then_some(fixed),
                 has_output_file: args.output_file.is_some(),
                 is_strict: input.settings.strict,
+                tolerates_warnings: nested::all(&input.settings)
+                    .all(|one| one.fail_on == Some(Severity::Error)),
                 fails: matches!(outcome, Outcome::Findings),
             };
             note(&output::closing_after(run, &input.invocation, &report, &options));
@@ -206,7 +212,8 @@ fn fails(finding: &Diagnostic, settings: &Settings) -> bool {
     let Some(least) = settings.fail_on else { return false };
     // A hook must not block the very fix that kraftlint has asked for.
     let allows_repairs = least > Severity::Info && !settings.strict;
-    finding.severity >= least && !(allows_repairs && is_harmless_repair(finding))
+    gate::loses_data(finding)
+        || (finding.severity >= least && !(allows_repairs && is_harmless_repair(finding)))
 }
 
 /// Can a hint decide the exit code?

@@ -1,19 +1,26 @@
-//! Says why a run passes although its change is not safe, so that nobody switches the gate off by accident.
+//! Which unsafe changes `fail-on` can let pass, and the note that says so, so that nobody switches the gate off by accident.
 
 use crate::input::Input;
 use engine::cluster::Model;
-use engine::diagnostic::{Diagnostic, Effect, Severity};
+use engine::diagnostic::{Code, Diagnostic, Effect, Severity};
 use engine::nested::Owners;
 use engine::report::Report;
 use engine::rules::rollout::is_harmless_repair;
 use engine::settings::Settings;
 
+/// Whether the finding reports a change that loses data. Such a warning fails the run unless `fail-on` is `never`.
+pub(super) fn loses_data(finding: &Diagnostic) -> bool {
+    // With another image family, Kafka either does not start or starts without its data.
+    let is_about_data = finding.effect == Effect::DataAtRisk || finding.code == Code::KL955;
+    finding.code.is_about_change() && finding.severity >= Severity::Warning && is_about_data
+}
+
 /// The note for a comparison with exit code 0, if only `fail-on` lets its findings pass.
 pub(super) fn note_on_findings(input: &Input, report: &Report, model: &Model) -> Option<String> {
     let owners = Owners::new(&input.settings, model, &report.sources);
     let unsafe_ones = report.diagnostics.iter().filter(|finding| makes_change_unsafe(finding));
-    let worst = unsafe_ones.max_by_key(|finding| finding.effect == Effect::DataAtRisk)?;
-    if worst.effect != Effect::DataAtRisk {
+    let worst = unsafe_ones.max_by_key(|finding| loses_data(finding))?;
+    if !loses_data(worst) {
         return Some(note("this change is not safe to apply as it is", owners.settings(worst)));
     }
     Some(note("data is at risk", owners.settings(worst)))

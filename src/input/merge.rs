@@ -1,6 +1,7 @@
 //! In the commit of a merge, a finding is only new if it is new to each of the parents.
 
 use super::{Input, first_folder, moved};
+use engine::diagnostic::layout::is_worsened;
 use engine::diagnostic::{Baseline, Code, Diagnostic};
 use engine::rules::Revision;
 use reading::hash::HashSet;
@@ -43,13 +44,16 @@ impl Input {
         let changed = HashSet::from_iter(since_parent.report.diagnostics.iter().flat_map(subjects));
         let old = Baseline::of(&parent.report.diagnostics, &parent.report.sources, &self.settings.path_base);
         let moved = moved::findings(parent, &since_parent);
+        let worsened = since_parent.report.diagnostics.iter().filter(|finding| is_worsened(finding));
+        let worsened = HashSet::from_iter(worsened.map(|finding| finding.fingerprint));
 
         for finding in std::mem::take(&mut now.report.diagnostics) {
             let is_change = finding.code.is_about_change();
             let is_new = if is_change {
                 subjects(&finding).iter().any(|subject| changed.contains(subject))
             } else {
-                !old.knows(&finding) && !moved.contains(&finding.fingerprint)
+                worsened.contains(&finding.fingerprint)
+                    || (!old.knows(&finding) && !moved.contains(&finding.fingerprint))
             };
             if is_new {
                 now.report.diagnostics.push(finding);

@@ -7,7 +7,7 @@ mod last_commit;
 mod merge;
 mod moved;
 pub(crate) mod nested;
-mod node_files;
+pub(crate) mod node_files;
 pub(crate) mod open;
 mod outer;
 mod outside;
@@ -27,7 +27,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use crate::failure::Failure;
 use crate::invocation::{Invocation, helps};
 use engine::cluster::Model;
-use engine::diagnostic::Baseline;
+use engine::diagnostic::layout::{add_advice, is_worsened};
+use engine::diagnostic::{Baseline, Diagnostic, Severity};
 use engine::nested::Owners;
 use engine::report::Report;
 use engine::rules::{Health, Revision};
@@ -44,6 +45,11 @@ use remarks::{Remarks, Since};
 pub(crate) use outside::FixUse;
 pub(crate) use overrides::Overrides;
 pub(crate) use stdin::{Given, Stdin};
+
+const WORSENED: &str =
+    "This finding was known before, but it is reported because this change makes the problem worse.";
+const WITHOUT_HISTORY: &str =
+    "This error comes from a file that is not in git, so it is reported although it may not be new.";
 
 /// What a run reads, and its settings.
 #[derive(Debug)]
@@ -126,14 +132,25 @@ impl Input {
         let report = &mut now.report;
         let owners = Owners::new(&self.settings, &now.model, &report.sources);
         let in_other_baseline = HashSet::from_iter(owners.in_baselines(&report.diagnostics));
-        let left_out = &mut report.suppressed;
-        report.diagnostics.retain(|d| {
+        let (left_out, sources) = (&mut report.suppressed, &report.sources);
+        report.diagnostics.retain_mut(|d| {
             let in_baseline =
                 in_other_baseline.contains(&d.fingerprint) || baseline.as_ref().is_some_and(|b| b.knows(d));
-            let is_old = !in_baseline && (old.knows(d) || moved.contains(&d.fingerprint));
+            let is_old = old.knows(d) || moved.contains(&d.fingerprint);
+            if !in_baseline && !is_old {
+                return true;
+            }
+            if is_worsened(d) {
+                add_advice(d, WORSENED.to_owned());
+                return true;
+            }
+            if !in_baseline && self.is_error_without_history(d, sources) {
+                add_advice(d, WITHOUT_HISTORY.to_owned());
+                return true;
+            }
             left_out.by_baseline += usize::from(in_baseline);
-            left_out.not_new += usize::from(is_old);
-            !in_baseline && !is_old
+            left_out.not_new += usize::from(!in_baseline);
+            false
         });
         for known in baseline.iter().chain([old]) {
             report.diagnostics.iter_mut().for_each(|d| engine::diagnostic::keep_new_topics(d, known));
@@ -143,6 +160,14 @@ impl Input {
             self.leave_out_merged(parent, files, &mut now);
         }
         now
+    }
+
+    /// Whether the finding is an error that points into a git-ignored file. Both revisions read today's copy of such a file, so
+    /// the error is in both even if it is new.
+    pub(crate) fn is_error_without_history(&self, finding: &Diagnostic, sources: &Sources) -> bool {
+        let Some(since) = &self.known.since else { return false };
+        finding.severity == Severity::Error
+            && finding.labels().any(|(label, _)| since.files.has_no_history(sources.name(label.span.file)))
     }
 
     fn compared_with(&self, before: Option<&Revision>, files: &dyn Files) -> Revision {

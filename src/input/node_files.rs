@@ -14,9 +14,14 @@ use reading::text::Text;
 
 /// The names of the files from which nodes and topics get something. Those behind a mount may not exist.
 pub(super) fn of(model: &Model, sources: &Sources) -> BTreeSet<String> {
+    of_nodes(&Vec::from_iter(&model.nodes), model, sources)
+}
+
+/// Like [`of`], without the files that only other nodes than these use.
+pub(crate) fn of_nodes(nodes: &[&Node], model: &Model, sources: &Sources) -> BTreeSet<String> {
     let mut read: BTreeSet<FileId> = model.topics.iter().map(|topic| topic.span.file).collect();
     let mut names = BTreeSet::new();
-    for node in &model.nodes {
+    for node in nodes {
         let process = model.process_of(node);
         read.insert(node.anchor.file);
         read.extend(&node.files);
@@ -29,7 +34,7 @@ pub(super) fn of(model: &Model, sources: &Sources) -> BTreeSet<String> {
         }
     }
 
-    for content in inputs(model) {
+    for content in inputs(nodes, model) {
         match content {
             Content::Values(values) => read.extend(values.iter().flat_map(files_of)),
             Content::Text(text) => read.extend(files_of(text)),
@@ -59,8 +64,8 @@ fn files_of(value: &Text) -> impl Iterator<Item = FileId> {
 }
 
 /// All else that a plan compares. What nodes share comes once.
-fn inputs(model: &Model) -> Vec<&Content> {
-    let mut open: Vec<&Parts> = model.inputs.nodes.values().collect();
+fn inputs<'m>(nodes: &[&Node], model: &'m Model) -> Vec<&'m Content> {
+    let mut open: Vec<&Parts> = nodes.iter().filter_map(|node| model.inputs.nodes.get(&node.at)).collect();
     let (mut all, mut seen) = (Vec::new(), HashSet::default());
     while let Some(parts) = open.pop() {
         for part in parts.values() {

@@ -59,6 +59,7 @@ pub(super) fn apply(config: Config, overrides: &Overrides, roots: &[String]) -> 
         kafka_version,
         one_cluster: overrides.one_cluster || config.one_cluster,
         production: overrides.production.or(config.production) == Some(true),
+        development: overrides.production.or(config.production) == Some(false),
         compose: compose::Options {
             projects: config.projects,
             working_directory: path_base.working_directory.clone(),

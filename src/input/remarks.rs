@@ -21,8 +21,17 @@ pub(crate) struct Remarks {
     pub(crate) notes: Vec<String>,
     /// What could not be compared.
     pub(crate) unknown: Vec<String>,
+    /// The git-ignored files of the nodes. Both revisions read today's copy, so these were not compared either.
+    pub(crate) ignored_files: BTreeSet<String>,
     /// One of them is about this change. That a file is not in git is said of every change.
     pub(crate) has_news: bool,
+}
+
+impl Remarks {
+    pub(crate) fn on_ignored_files(&self) -> Option<String> {
+        let remark = "not in git, so not compared; to compare with a copy, use `--before DIR`";
+        about(self.ignored_files.iter().cloned(), remark)
+    }
 }
 
 impl Since {
@@ -36,7 +45,9 @@ impl Since {
         let notes = [self.behind(), self.staged(roots, earlier | later), self.moved_out(roots, earlier)];
         let notes = Vec::from_iter(notes.into_iter().flatten());
         let has_news = !notes.is_empty() || !self.files.unread_submodules(roots).is_empty();
-        Remarks { notes, unknown: self.unknown(roots, later), has_news }
+        let not_in_git = later.iter().filter(|name| self.files.is_untracked(name)).cloned();
+        let (ignored_files, untracked) = not_in_git.partition(|name| self.files.has_no_history(name));
+        Remarks { notes, unknown: self.unknown(roots, later, untracked), ignored_files, has_news }
     }
 
     fn behind(&self) -> Option<String> {
@@ -62,11 +73,12 @@ impl Since {
         )
     }
 
-    fn unknown(&self, roots: &[String], later: &BTreeSet<String>) -> Vec<String> {
-        let not_in_git = later.iter().filter(|name| self.files.is_untracked(name)).cloned();
-        let (ignored, untracked): (Vec<_>, Vec<_>) =
-            not_in_git.partition(|name| self.files.has_no_history(name));
-
+    fn unknown(
+        &self,
+        roots: &[String],
+        later: &BTreeSet<String>,
+        untracked: BTreeSet<String>,
+    ) -> Vec<String> {
         let left_out = roots.iter().flat_map(|root| sparse::changed(&self.files, &path::normalise(root)));
 
         let lines = [
@@ -74,7 +86,6 @@ impl Since {
                 left_out.filter(|name| !later.contains(name)),
                 "changed outside this sparse checkout; to compare it, add its folder with `git sparse-checkout add`",
             ),
-            about(ignored, "not in git, so edits cannot be detected; `--before DIR` compares with a copy"),
             about(untracked, "not in git, so assumed to be new; use `git add` to confirm that"),
             about(
                 later.iter().filter(|name| self.files.is_filtered(name)).cloned(),

@@ -201,6 +201,11 @@ impl<'r> Cluster<'r> {
         Some(Cluster { name: &summary.name, nodes, findings, rollout, unknown })
     }
 
+    /// Whether the change does, or may do, anything to the cluster.
+    pub(crate) fn is_touched(&self) -> bool {
+        self.rollout.verdict != Verdict::Nothing || !self.unknown.is_empty()
+    }
+
     /// Is there nothing to say about it?
     pub(crate) fn is_quiet(&self) -> bool {
         self.rollout.verdict == Verdict::Nothing && self.findings.is_empty() && self.unknown.is_empty()

@@ -118,6 +118,11 @@ impl<'r> Nodes<'r> {
         all
     }
 
+    /// The nodes of the later revision.
+    pub(crate) fn later(&self) -> impl Iterator<Item = &'r Node> {
+        self.kept.iter().chain(&self.added).copied()
+    }
+
     /// Does a node start, stop or restart?
     pub(super) fn is_any_touched(&self) -> bool {
         [&self.added, &self.removed, &self.restarts, &self.scaled].iter().any(|nodes| !nodes.is_empty())

@@ -130,6 +130,7 @@ pub(super) fn on_real_topics(cluster: Transition<'_>, nodes: &Nodes<'_>, steps: 
     notes
 }
 
+/// The warning that the `steps` erase data, or may erase it, because nodes keep it in their containers or pods.
 pub(super) fn on_temporary_data(
     cluster: Transition<'_>,
     order: &Order<'_>,
@@ -141,20 +142,35 @@ pub(super) fn on_temporary_data(
         _ => HashSet::default(),
     };
 
-    let mut names = Vec::new();
+    let model = &cluster.before.model;
+    let (mut erased, mut at_risk) = (Vec::new(), Vec::new());
     let starts = steps.iter().filter(|step| matches!(step.action, Action::Restart | Action::Start));
     for node in starts.flat_map(|step| &step.nodes) {
         let Some((old, new)) = node.before.zip(node.after) else { continue };
-        let is_temporary = cluster.before.model.data_dirs(old).iter().any(|dir| dir.disk == Disk::Temporary);
-        if is_temporary && old.process.is_some() && !looked_at.contains(&new.at) {
-            names.push(old.to_string());
+        if looked_at.contains(&new.at) {
+            continue;
+        }
+        if cluster.erases_data_of(old, new) {
+            erased.push(old.to_string());
+        } else if old.process.is_some() && model.data_dirs(old).iter().any(|dir| dir.disk == Disk::Temporary)
+        {
+            at_risk.push(old.to_string());
         }
     }
-    if names.is_empty() {
-        return None;
+
+    let mut sentences = Vec::new();
+    if !erased.is_empty() {
+        sentences.push(format!(
+            "The data of {} will be erased by the restart, because it is not on a persistent disk. If you need it, \
+             save it first: see `kraftlint explain KL974`.",
+            join_names(&erased)
+        ));
     }
-    Some(format!(
-        "The data of {} is not on a persistent disk, so a new container may start empty.",
-        join_names(&names)
-    ))
+    if !at_risk.is_empty() {
+        sentences.push(format!(
+            "The data of {} is not on a persistent disk, so a new container may start empty.",
+            join_names(&at_risk)
+        ));
+    }
+    (!sentences.is_empty()).then(|| sentences.join(" "))
 }

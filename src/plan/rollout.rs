@@ -42,11 +42,13 @@ pub(crate) struct Rollout {
     pub(crate) verdict: Verdict,
     /// Empty until the manual steps are done, because those may replace them.
     pub(crate) steps: Vec<Step>,
+    /// The warning that the steps erase data, or may erase it. It is printed before the first step.
+    pub(crate) data_loss: Option<String>,
     /// What one types to take these steps.
     pub(crate) instructions: Vec<String>,
     /// The reasons for the verdict and the order, in sentences.
     pub(crate) notes: Vec<String>,
-    /// The notes on outages, and on nodes that may start empty. Even a brief plan prints them.
+    /// The notes on outages. Even a brief plan prints them.
     pub(crate) risks: Vec<String>,
     /// The files are right. Whether and which manual steps are needed depends on the disks, so these fail no run.
     are_files_right: bool,
@@ -158,7 +160,6 @@ impl Planner<'_> {
         rollout.steps.iter_mut().for_each(|step| step.stops_clients = true);
         rollout.notes =
             vec![why, "The cluster is unavailable to clients until all nodes have started again.".to_owned()];
-        rollout.notes.extend(notes::on_temporary_data(self.cluster, &self.order, &steps));
         rollout
     }
 
@@ -189,7 +190,6 @@ impl Planner<'_> {
         rollout.risks = notes::on_outages(self.nodes, &outages);
         rollout.risks.extend(notes::on_topics(&self.cluster.before.model, self.old_cluster, self.nodes));
         rollout.risks.extend(notes::on_real_topics(self.cluster, self.nodes, &steps));
-        rollout.risks.extend(notes::on_temporary_data(self.cluster, &self.order, &steps));
         rollout.notes.extend_from_slice(&rollout.risks);
         if self.locks_out_clients() {
             rollout.notes.push("First make sure that no client is locked out: see KL972.".to_owned());
@@ -237,6 +237,7 @@ impl Planner<'_> {
                 below_minimum: stopped.below_minimum().into_iter().map(str::to_owned).collect(),
             });
         }
+        rollout.data_loss = notes::on_temporary_data(self.cluster, &self.order, steps);
         rollout.instructions = self.instructions().of(self.cluster, steps);
         rollout.instructions.extend(follow_ups::last_step(&self.findings.reported));
         rollout
@@ -292,6 +293,7 @@ fn without_steps(verdict: Verdict, notes: Vec<String>) -> Rollout {
     Rollout {
         verdict,
         steps: Vec::new(),
+        data_loss: None,
         instructions: Vec::new(),
         notes,
         risks: Vec::new(),

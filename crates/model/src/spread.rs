@@ -47,6 +47,33 @@ pub fn may_be_on_one_machine(model: &Model, cluster: &Cluster) -> bool {
     })
 }
 
+/// Whether the files show that the cluster runs on several hosts or in several pods. If they show neither this nor
+/// [one machine](is_on_one_machine), the answer is `false`.
+pub fn spans_machines(model: &Model, cluster: &Cluster) -> bool {
+    let nodes = Vec::from_iter(crate::unused_files::placed_nodes(model, cluster));
+    let Some((first, others)) = nodes.split_first() else { return false };
+    if is_on_one_machine(model, cluster) {
+        return false;
+    }
+    if nodes.iter().any(|node| is_scheduled(model, node)) {
+        let has_copies = model.copies(first).is_some_and(|copies| copies > 1);
+        return !others.is_empty() || has_copies || quorum::spans_hosts(first);
+    }
+    if others.iter().any(|other| named_machine(other) != named_machine(first)) {
+        return true;
+    }
+
+    // The services of one Compose project share a machine, even if a misspelt voter seems to be elsewhere.
+    let deployment = |node: &Node| node.process.map(|at| at.deployment);
+    let is_in_first_project =
+        |other: &&Node| first.process.is_some() && deployment(other) == deployment(first);
+    if !others.is_empty() && others.iter().all(is_in_first_project) {
+        return false;
+    }
+    nodes.iter().any(|node| quorum::spans_hosts(node))
+        || others.iter().any(|other| machine::differs(first, other))
+}
+
 /// Kubernetes or Swarm chooses its machine.
 fn is_scheduled(model: &Model, node: &Node) -> bool {
     model.is_pod(node)

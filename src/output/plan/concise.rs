@@ -7,6 +7,7 @@ use crate::members::Members;
 use crate::output::text::{Audience, tamed};
 use crate::output::{Options, Views, concise, plain};
 use crate::plan::{Plan, Verdict};
+use engine::mention::unmarked;
 
 pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&plan.report.sources);
@@ -21,6 +22,9 @@ pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write)
     tamed(Audience::People, out, |out| {
         printed.iter().try_for_each(|fault| concise::line(&fault.whole(), &views, options, out))?;
         named.iter().try_for_each(|named| writeln!(out, "{named}"))?;
+        for warning in plan.clusters.iter().filter_map(|cluster| cluster.rollout.data_loss.as_ref()) {
+            writeln!(out, "note: {}", plain(&unmarked(warning)))?;
+        }
         plan.notes.iter().try_for_each(|note| writeln!(out, "note: {}", plain(note)))?;
         writeln!(out, "Verdict: {}{more}", verdict(plan.verdict(), plan.is_certain()))
     })

@@ -94,13 +94,18 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
 }
 
 fn cluster<'a>(cluster: &'a Cluster<'_>, plan: &'a Plan<'_>, views: &Views<'_>) -> JsonCluster<'a> {
+    let data_loss = &cluster.rollout.data_loss;
     JsonCluster {
         name: cluster.name,
         verdict: verdict(cluster.rollout.verdict),
         certain: cluster.unknown.is_empty(),
         steps: cluster.rollout.steps.iter().map(step).collect(),
-        instructions: cluster.rollout.instructions.iter().map(|line| with_holes(line)).collect(),
-        notes: cluster.rollout.notes.iter().map(|note| with_holes(note)).collect(),
+        instructions: data_loss
+            .iter()
+            .chain(&cluster.rollout.instructions)
+            .map(|line| with_holes(line))
+            .collect(),
+        notes: data_loss.iter().chain(&cluster.rollout.notes).map(|note| with_holes(note)).collect(),
         added: names(&cluster.nodes.added),
         removed: names(&cluster.nodes.removed),
         restarts: names(&cluster.nodes.restarts),

@@ -53,6 +53,9 @@ fn cluster(cluster: &Cluster<'_>, titles: &Titles<'_>, findings: Vec<String>, ou
         "\n#### {heading}\n\n**Verdict: {}**\n",
         verdict(rollout.verdict, cluster.unknown.is_empty())
     ));
+    if let Some(warning) = &rollout.data_loss {
+        out.push_str(&format!("\n{}\n", advice(String::new(), warning).trim_end()));
+    }
     let steps: String =
         rollout.instructions.iter().zip(1..).map(|(one, n)| advice(format!("{n}. "), one)).collect();
     for block in

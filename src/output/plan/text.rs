@@ -94,6 +94,9 @@ impl<'r> Screen<'_, 'r> {
         let unknown = cluster.unknown.iter().map(|why| names.shorten(why));
         self.list("Needs review", &Vec::from_iter(unknown))?;
         self.verdict("Verdict", cluster.rollout.verdict, cluster.unknown.is_empty())?;
+        if let Some(warning) = &cluster.rollout.data_loss {
+            self.lines(2, &names.shorten(warning))?;
+        }
         if self.is_short() {
             return cluster.rollout.risks.iter().try_for_each(|risk| self.lines(2, &names.shorten(risk)));
         }

@@ -24,6 +24,8 @@ pub(crate) struct Run {
     /// The findings went to a file, so they are not above the summary.
     pub(crate) has_output_file: bool,
     pub(crate) is_strict: bool,
+    /// `fail-on` is set to `error`.
+    pub(crate) tolerates_warnings: bool,
     /// Its exit code is 1.
     pub(crate) fails: bool,
 }
@@ -113,6 +115,9 @@ fn why_it_fails(run: Run, summary: &Summary<'_>) -> Option<&'static str> {
     match counts.warnings {
         _ if !run.fails || counts.errors > 0 => None,
         0 => Some("Hints fail the run, because fail-on is set to info."),
+        _ if run.tolerates_warnings => {
+            Some("A change that loses data fails the run, even if fail-on is set to error.")
+        }
         _ => Some("Warnings fail the run."),
     }
 }

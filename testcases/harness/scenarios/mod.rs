@@ -6,7 +6,9 @@ mod added_nodes;
 mod adoption;
 mod cli;
 mod compose_commands;
+mod data_locations;
 mod dynamic_quorum;
+mod ephemeral_data;
 mod fail_on;
 mod fault_tolerance;
 mod file_writes;
@@ -56,6 +58,8 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     trials.extend(sample::of(swarm_stacks::trials()));
     trials.extend(added_nodes::trials());
     trials.extend(fail_on::trials());
+    trials.extend(data_locations::trials());
+    trials.extend(ephemeral_data::trials());
     trials.extend(stages::trials());
     trials.extend(project_names::trials());
     trials.extend(unfollowed_commands::trials());

@@ -230,7 +230,10 @@ pub(crate) fn settings(args: &[String]) -> (Settings, Vec<String>) {
         match name {
             "--one-cluster" => settings.one_cluster = true,
             "--kafka-version" => settings.kafka_version = Some(VersionSet::parse_range(&value())),
-            "--deployment" => settings.production = value() == "prod",
+            "--deployment" => {
+                settings.production = value() == "prod";
+                settings.development = !settings.production;
+            }
             "--select" => choice.select.extend(rules(value())),
             "--ignore" => choice.ignore.extend(rules(value())),
             "--env" => {

@@ -28,6 +28,8 @@ pub struct Settings {
     pub one_cluster: bool,
     /// `--deployment prod`.
     pub production: bool,
+    /// `--deployment dev`: no cluster is for production, even if its name says so.
+    pub development: bool,
     /// Which compose projects to read.
     pub compose: compose::Options,
     /// `[[cluster]]`.

@@ -12,7 +12,7 @@ use super::variants::other_clusters::edited::{asks_for_edit, edited_files};
 use super::{ignored, suppression};
 use crate::base::context::Context;
 use crate::base::context::revision::Revision;
-use crate::base::diagnostic::layout::with_notes;
+use crate::base::diagnostic::layout::{is_worsened, with_notes};
 use crate::base::diagnostic::{self, Code, Diagnostic, Severity};
 use crate::base::finding::{Finding, Sink};
 use crate::base::nested::{self, Owners};
@@ -72,10 +72,16 @@ pub(super) fn choose(
         suppressions.cover(&one.diagnostic, cx.model, cx.sources) || new_lines.cover(&one.diagnostic)
     });
     let accepted = Accepted::new(suppressed.iter().map(|one| &one.diagnostic));
-    suppressed.extend(shown.extract_if(.., |one| accepted.has_slip_of(&one.diagnostic)));
+    let worsened = suppressed.iter().map(|one| &one.diagnostic).filter(|one| is_worsened(one));
+    let accepted_by_change = Accepted::new(worsened);
+    suppressed.extend(shown.extract_if(.., |one| {
+        let accepted = if is_worsened(&one.diagnostic) { &accepted_by_change } else { &accepted };
+        accepted.has_slip_of(&one.diagnostic)
+    }));
 
     for one in &mut shown {
         suppressions.label_malformed(&mut one.diagnostic, cx.sources);
+        suppressions.label_outdated(&mut one.diagnostic, cx.sources);
     }
     suppression::check(&suppressions, &cx, &mut about_ignoring);
     about_ignoring.retain(|one| !unparsed.iter().any(|name| name == cx.sources.name(one.primary.span.file)));

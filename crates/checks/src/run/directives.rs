@@ -7,6 +7,7 @@
 //! settings.
 //!
 //! For a finding about a change, only a comment counts that has a reason and comes with that change. So it never hides the next one.
+//! In the same way, a comment from before a change does not hide a problem that the change makes worse.
 
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{Code, Diagnostic, Label, Severity};
@@ -175,7 +176,9 @@ impl Suppressions {
                         continue;
                     }
                     named.is_used = true;
-                    lines.insert(line);
+                    if comment.is_new || !finding.help_layout.is_worsened {
+                        lines.insert(line);
+                    }
                 }
             }
         }
@@ -196,6 +199,23 @@ impl Suppressions {
 
         let message = format!("no effect; write `kraftlint: ignore[{}]`", finding.rule());
         finding.related.push(Label { span: meant.comment, message: message.into() });
+    }
+
+    /// Shows why an older comment for its rule does not hide a finding that the change has made worse.
+    pub(crate) fn label_outdated(&self, finding: &mut Diagnostic, sources: &Sources) {
+        if !finding.help_layout.is_worsened {
+            return;
+        }
+        let near = finding.labels().filter_map(|(label, _)| self.by_line.get(&line_of(label, sources)));
+        let is_outdated = |one: &&Suppression| {
+            !one.is_new && !one.is_malformed && one.rules.iter().any(|named| named.rules.covers(finding))
+        };
+        let Some(outdated) = near.flatten().filter_map(|i| self.all.get(*i)).find(is_outdated) else {
+            return;
+        };
+
+        let message = "this change makes the problem worse; to accept that, write a new reason";
+        finding.related.push(Label { span: outdated.comment, message: message.into() });
     }
 
     /// Every suppression that concerns this run, by place.

@@ -13,6 +13,7 @@ use super::variants::other_clusters::needs::needs_of_all;
 use super::verdict::{self, wiring::Wiring};
 use super::{
     assumed_images, deletions, files_in_doubt, guessed_joins, skipped_dotenv, stakes, unfilled, views, weigh,
+    worsened,
 };
 use crate::base::context::Context;
 use crate::base::context::health::Health;
@@ -169,6 +170,12 @@ impl<'r> Run<'r> {
     fn report(mut self, mut health: Health) -> Revision {
         let cx = Context::new(&self.loaded, self.settings);
         health.faults_of_plain_starts = weigh::plain_starts::keep_own_faults(&mut self.found, &cx);
+        if self.settings.is_compared {
+            health.problems = worsened::problems(&self.found, &cx);
+        }
+        if let Some(before) = self.before {
+            worsened::mark(&mut self.found, before, &cx, &self.clusters);
+        }
         let Chosen { shown, suppressed, switched_off } =
             choose(self.found, self.before, &mut self.loaded, self.settings);
         let Loaded { sources, notes, comments, model, clusters } = self.loaded;

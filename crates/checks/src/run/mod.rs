@@ -30,3 +30,4 @@ pub(crate) mod variants;
 pub(crate) mod verdict;
 mod views;
 mod weigh;
+mod worsened;

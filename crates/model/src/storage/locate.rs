@@ -9,7 +9,7 @@ use crate::deployment::{Deployment, Platform, Process};
 use crate::kubernetes::pod::Pod;
 use crate::kubernetes::volume::Backing;
 use crate::node::Node;
-use crate::project_name::ProjectName;
+use crate::project_name::{NameSource, ProjectName};
 use crate::tables::Model;
 use reading::container::{Mount, MountKind, MountSource};
 use reading::source::path;
@@ -346,8 +346,12 @@ pub fn has_guessed_name(model: &Model, node: &Node, dir: &DataDir<'_>) -> bool {
     else {
         return false;
     };
-    let declared = model.deployment_of(node.process).and_then(|deployment| deployment.volume(key));
-    if declared.is_some_and(|volume| volume.fixed_name.is_some()) {
+    let Some(deployment) = model.deployment_of(node.process) else { return false };
+    // `name: shop-${STAGE}` is partly unknown, but it is not a guess.
+    if project.source == NameSource::Stated && deployment.unknown_name.is_some() && !project.may_be_replaced {
+        return false;
+    }
+    if deployment.volume(key).is_some_and(|volume| volume.fixed_name.is_some()) {
         project.is_guessed_in(name)
     } else {
         project.is_guess()

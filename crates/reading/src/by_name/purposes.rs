@@ -21,6 +21,20 @@ pub fn is_live(name: &str) -> bool {
     LIVE.contains(&name)
 }
 
+/// Whether a name or path says `prod` or `production`, and nothing that contradicts it, as `non-prod` and `examples/prod` do.
+pub fn names_production(name: &str) -> bool {
+    let name = name.to_ascii_lowercase();
+    let words = || name.split(|c: char| !c.is_ascii_alphabetic());
+    let is_other_stage = |word: &str| is_stage(word) && !is_live(word);
+    let contradicts = |word: &str| {
+        matches!(word, "non" | "not" | "pre" | "like" | "demo" | "sample")
+            || is_other_stage(word)
+            || is_for_examples(word)
+            || is_for_tests(word)
+    };
+    words().any(|word| matches!(word, "prod" | "production")) && !words().any(contradicts)
+}
+
 /// Is this a stage or profile for a run on the developer's machine?
 pub fn is_at_home(name: &str) -> bool {
     AT_HOME.contains(&name) || name == "localhost"

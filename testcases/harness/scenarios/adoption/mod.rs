@@ -14,6 +14,7 @@ mod further_parties;
 mod handlers;
 pub(super) mod hooks;
 mod hosts;
+mod ignored_env_file;
 mod line_ends;
 mod nested_settings;
 mod operators;
@@ -35,6 +36,7 @@ mod tracked;
 mod understanding;
 mod undo;
 mod unreadable;
+mod worsened;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -50,6 +52,8 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     let tests = [
         baseline::TESTS,
         since::TESTS,
+        worsened::TESTS,
+        ignored_env_file::TESTS,
         changes::TESTS,
         chart_updates::TESTS,
         further_nodes::TESTS,

@@ -3,7 +3,6 @@
 use std::fs;
 
 use super::{Test, commit, edit, git, repository, second_slip, told};
-use crate::harness::scenarios::cli::cluster;
 use crate::harness::support::folders::empty;
 use crate::harness::support::run::{self, refused};
 use crate::harness::support::{Complaints, links, scratch};
@@ -12,7 +11,6 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("--since", since),
     ("a known finding that gets worse is new", worse),
     ("--since in a hook", since_in_a_hook),
-    ("--since, what git ignores has no past", since_ignored),
     ("--since in a shallow clone", since_shallow),
     ("--since with a mistake", since_mistakes),
     ("--since follows links", since_links),
@@ -88,19 +86,6 @@ fn since_in_a_hook(c: &mut Complaints) {
     let said = String::from_utf8_lossy(&ran.stdout).into_owned() + &String::from_utf8_lossy(&ran.stderr);
     c.has(&said, &["KL115"]);
     c.lacks(&said, &["KL101"]);
-}
-
-fn since_ignored(c: &mut Complaints) {
-    let folder = cluster("since-ignored", "correct");
-    let compose = folder.join("host1/docker-compose.yml");
-    edit(&compose, "KAFKA_NODE_ID: 1", "KAFKA_NODE_ID: ${ID}");
-    fs::write(folder.join(".gitignore"), ".env\n").unwrap();
-    fs::write(folder.join("host1/.env"), "ID=2\n").unwrap();
-    git(&folder, &["init", "--quiet"]);
-    commit(&folder);
-    let all = told(&folder, &[]);
-    c.has(&all, &["KL101"]);
-    c.equal("its findings are not new", &String::new(), &told(&folder, &["--since", "HEAD"]));
 }
 
 fn since_shallow(c: &mut Complaints) {

@@ -253,7 +253,7 @@ fn without_disks(c: &mut Complaints) {
     c.lacks(&missed.out, &["docker stop"]);
 
     let throwaway = changes_in("KL974-restart-erases-data/near-throwaway", "--format=json");
-    c.has(&throwaway.out, &["stop-all", "may start empty"]);
+    c.has(&throwaway.out, &["stop-all", "will be erased"]);
     c.equal("exit code", &0, &throwaway.code);
 }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::diagnostic::{Code, Effect, RefusedBy, Severity};
 use crate::base::finding::Finding;
-use model::{Model, NodeRef};
+use model::{ClusterRef, Model, NodeRef};
 use reading::hash::{HashMap, HashSet};
 use reading::source::Sources;
 
@@ -22,6 +22,26 @@ pub(crate) enum Ability {
 
 /// For each node, how many findings of each rule may take an ability from it, according to the verdict.
 pub(crate) type Hindrances = HashMap<NodeRef, BTreeMap<(Ability, Code), usize>>;
+
+/// What a later revision needs to know about a finding, to tell whether it has become worse.
+#[derive(Debug)]
+pub(crate) struct Problem {
+    pub(crate) code: Code,
+    pub(crate) key: Option<String>,
+    pub(crate) subjects: Vec<Subject>,
+    pub(crate) cluster: Option<ClusterRef>,
+    pub(crate) severity: Severity,
+    pub(crate) effect: Effect,
+    pub(crate) differing_voters: Vec<i32>,
+}
+
+/// What has a [`Problem`].
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub(crate) enum Subject {
+    Node(NodeRef),
+    /// The name of the file, for a problem of no node.
+    File(String),
+}
 
 /// The errors and warnings of a run, before the user's settings and comments hide any.
 #[derive(Debug, Default)]
@@ -43,6 +63,8 @@ pub struct Health {
     unread: HashMap<String, usize>,
     /// Empty until the clusters have their verdicts.
     pub(crate) hindrances: Hindrances,
+    /// The errors and warnings about the files. Only recorded when two revisions are compared.
+    pub(crate) problems: Vec<Problem>,
     /// The files that are not valid YAML.
     pub(crate) unparsed: Vec<String>,
     /// The rule of each error and warning that only an assumed plain start has.

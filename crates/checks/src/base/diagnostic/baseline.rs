@@ -1,6 +1,6 @@
 //! Known findings, recorded so that only new ones are reported.
 //!
-//! The fingerprint identifies a finding. Its severity, keys, nodes and stages show whether it got worse since; the rest of an entry is for people who
+//! The fingerprint identifies a finding. Its severity, effect, keys, nodes and stages show whether it got worse since; the rest of an entry is for people who
 //! read the file. It contains no values, because they may be secrets.
 //!
 //! Fingerprints number the findings of one rule in one file, so a new topic or client may take that of a known one. Such an entry is
@@ -84,6 +84,9 @@ struct Known {
     /// An entry without it hides its finding, whatever becomes of it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     severity: Option<String>,
+    /// An entry without it hides its finding, whatever the effect is.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    effect: Option<String>,
     fingerprint: String,
 }
 
@@ -116,10 +119,20 @@ impl Known {
         self
     }
 
-    /// False if the finding is more severe than it was, or is about one more key or node.
+    /// False if the finding is more severe than it was, has a worse effect, or is about one more key or node.
     fn covers(&self, finding: &Diagnostic) -> bool {
         let Some(name) = &self.severity else { return true };
-        let was = [Severity::Info, Severity::Warning, Severity::Error].into_iter().find(|s| s.name() == name);
+        let mut was =
+            [Severity::Info, Severity::Warning, Severity::Error].into_iter().find(|s| s.name() == name);
+        if self.effect.is_none() && finding.help_layout.is_hint_in_old_baselines {
+            was = was.max(Some(Severity::Warning));
+        }
+        let effect = Effect::BY_HARM.into_iter().find(|effect| self.effect.as_deref() == Some(effect.name()));
+        // An error that has become a warning is a partial repair, whatever its effect is now.
+        if was == Some(finding.severity) && effect.is_some_and(|effect| finding.effect.is_worse_than(effect))
+        {
+            return false;
+        }
         let new = finding.keys.iter().skip(1).filter(|key| !self.other_keys.contains(*key)).count();
         // A key that was hidden may be shown now.
         let is_revealed = self.other_keys.contains(HIDDEN) && !finding.keys.iter().any(|key| key == HIDDEN);
@@ -250,6 +263,7 @@ impl Baseline {
             nodes: d.owner().map(|_| nodes_of(d)),
             stages: d.help_layout.stages.clone(),
             severity: Some(d.severity.name().to_owned()),
+            effect: Some(d.effect.name().to_owned()),
             topics: names_of(d, Kind::Topic),
             clients: names_of(d, Kind::Client),
             series: d.help_layout.series.map(hex),

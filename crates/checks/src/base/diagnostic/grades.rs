@@ -38,6 +38,15 @@ pub enum Effect {
 }
 
 impl Effect {
+    /// All effects, the least harmful first.
+    pub(crate) const BY_HARM: [Effect; 5] =
+        [Effect::Hygiene, Effect::Misbehaves, Effect::CannotJoin, Effect::RefusesStart, Effect::DataAtRisk];
+
+    pub(crate) fn is_worse_than(self, other: Effect) -> bool {
+        let rank = |effect| Effect::BY_HARM.iter().position(|one| *one == effect);
+        rank(self) > rank(other)
+    }
+
     /// The name used in JSON and on rule pages.
     pub fn name(self) -> &'static str {
         match self {

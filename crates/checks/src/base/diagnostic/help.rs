@@ -73,6 +73,10 @@ pub struct HelpLayout {
     pub(crate) former_owner: Option<(String, reading::source::FileId)>,
     /// The nodes at fault that a baseline's entry for the finding does not list.
     pub(crate) not_in_baselines: Vec<String>,
+    /// Baselines that record no effects have this finding as a hint, although it may now be a warning.
+    pub(crate) is_hint_in_old_baselines: bool,
+    /// The change has made this problem worse, so nothing from before the change hides it.
+    pub(crate) is_worsened: bool,
     /// The first key as older baselines have it. It may be a part of a secret.
     pub(crate) former_key: Option<String>,
     /// Those of its nodes that only repeat the others, in further stages.
@@ -106,6 +110,7 @@ impl HelpLayout {
     /// Takes over the topics, clients and stages of a finding that is printed as part of this one.
     pub(crate) fn absorb(&mut self, other: &mut HelpLayout) {
         self.parties.absorb(&mut other.parties);
+        self.is_worsened |= other.is_worsened;
         self.is_in_proven_plain_start |= other.is_in_proven_plain_start;
         if let Some(stages) = other.stages.take() {
             self.stages.get_or_insert_default().extend(stages);

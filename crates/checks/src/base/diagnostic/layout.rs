@@ -41,6 +41,11 @@ pub fn with_notes(d: &Diagnostic) -> impl Iterator<Item = &Diagnostic> {
     std::iter::once(d).chain(notes(d))
 }
 
+/// Whether the change has made the problem of `d` worse. The finding is then new, whatever knows it from before.
+pub fn is_worsened(d: &Diagnostic) -> bool {
+    with_notes(d).any(|one| one.help_layout.is_worsened)
+}
+
 /// What would close the gap `d`. Without one, all of its help says that.
 pub fn remedy(d: &Diagnostic) -> Option<Remedy> {
     d.help_layout.remedy

@@ -1,7 +1,71 @@
-//! How bad it is that a node keeps its data in a place that does not last.
+//! How serious it is that a cluster keeps its data in a place that does not last, for KL303 and KL611.
 
 use crate::base::prelude::*;
+use model::spread::spans_machines;
+use reading::by_name::names_production;
 
-pub(crate) fn severity(cx: &OneNode<'_>) -> Severity {
-    if cx.settings_of(cx.node).production { Severity::Warning } else { Severity::Info }
+const NAMED_PRODUCTION: &str = "kraftlint assumes from its name that this cluster is for production. If so, set `deployment = \"prod\"` \
+    in kraftlint.toml, which turns on the other production checks too. If its data is disposable, set `deployment = \"dev\"`.";
+const NOT_PRODUCTION: &str = "This is only a hint because the cluster is not marked as production; with `--deployment prod`, or \
+    `deployment = \"prod\"` in kraftlint.toml, it is a warning.";
+
+/// What the settings and the files say about how much a cluster's data matters.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    /// `deployment` is `prod`.
+    Production,
+    /// The cluster spans several hosts or pods, and is named prod or production.
+    NamedProduction,
+    /// The cluster spans several hosts or pods.
+    SeveralMachines,
+    /// Nothing shows that the cluster is more than a trial.
+    Trial,
+}
+
+impl Purpose {
+    pub(crate) fn of<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> Purpose {
+        if cx.is_production(cluster) {
+            return Purpose::Production;
+        }
+        if !spans_machines(cx.model, cluster) {
+            return Purpose::Trial;
+        }
+        let is_development = cx.nodes(cluster).any(|node| cx.settings_of(node).development);
+        if !is_development && is_named_production(cx, cluster) {
+            return Purpose::NamedProduction;
+        }
+        Purpose::SeveralMachines
+    }
+
+    /// The purpose of the cluster that `node` is in.
+    pub(crate) fn of_node(cx: &Context<'_>, node: &Node) -> Purpose {
+        match cx.cluster_of(node).and_then(|at| cx.cluster_at(at)) {
+            Some(cluster) => Purpose::of(cx, cluster),
+            None if cx.settings_of(node).production => Purpose::Production,
+            None => Purpose::Trial,
+        }
+    }
+
+    /// Sets the severity of a finding about data that does not last, and says how `deployment` changes it.
+    pub(crate) fn grade(self, mut finding: Finding) -> Finding {
+        let (severity, reason) = match self {
+            Purpose::Production => return finding.severity(Severity::Warning),
+            Purpose::Trial => return finding.severity(Severity::Info),
+            Purpose::NamedProduction => (Severity::Warning, NAMED_PRODUCTION),
+            Purpose::SeveralMachines => (Severity::Info, NOT_PRODUCTION),
+        };
+        finding.is_hint_in_old_baselines = self == Purpose::NamedProduction;
+        finding.options.push(ProgramOption::Deployment);
+        finding.severity(severity).advise(reason)
+    }
+}
+
+fn is_named_production<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
+    // The name of a cluster depends on the PATH that is checked, so the paths of its files count too.
+    let base = &cx.settings.path_base;
+    let is_in_production_file =
+        |node: &Node| names_production(&base.path(cx.sources.name(cx.sources.origin(node.anchor).file)));
+    names_production(&cluster.name)
+        || matches!(path::file_name(&base.folder), "prod" | "production")
+        || cx.nodes(cluster).all(is_in_production_file)
 }

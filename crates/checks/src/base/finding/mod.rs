@@ -128,6 +128,12 @@ pub(crate) struct Finding {
     pub(crate) former_owner: Option<(String, FileId)>,
     /// The nodes at fault that a baseline's entry for the finding does not list.
     pub(crate) not_in_baselines: Vec<NodeRef>,
+    /// Whether baselines that record no effects have this finding as a hint, although it may now be a warning.
+    pub(crate) is_hint_in_old_baselines: bool,
+    /// For a voter list that differs from the others: the ids of the voters in which it differs.
+    pub(crate) differing_voters: Vec<i32>,
+    /// Whether the change has made this problem, or the verdict on its cluster, worse. See `run/worsened.rs`.
+    pub(crate) is_worsened: bool,
     /// Set if the finding is about something that was deleted. Its only label then points into the earlier revision.
     pub(crate) deletion: Option<Box<Deletion>>,
 }
@@ -223,6 +229,9 @@ impl Finding {
             fingerprint_file: None,
             former_owner: None,
             not_in_baselines: Vec::new(),
+            is_hint_in_old_baselines: false,
+            differing_voters: Vec::new(),
+            is_worsened: false,
             deletion: None,
         }
     }

@@ -88,7 +88,9 @@ fn old_mount(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, now: &DataD
     // Ansible's compose files name their volumes in the same way.
     let is_declared = ProjectName::of(cx.model, pair.new).is_some();
     Some(match (&mount.source, &from.disk) {
-        (MountSource::Volume(key), _) if is_guess && only_leaves_key(cx, pair, key, now) => {
+        (MountSource::Volume(key), _)
+            if (is_guess || from.has_unknown_part()) && only_leaves_key(cx, pair, key, now) =>
+        {
             format!("mount the old volume as `{key}:{target}`, and declare it as before.")
         }
         (MountSource::Volume(key), Disk::Volume(name)) if is_guess || name.contains(HOLE) => {
@@ -158,7 +160,12 @@ pub(crate) fn without_guess(model: &Model, node: &Node, dir: &DataDir<'_>) -> St
 fn only_leaves_key(cx: &OneChange<'_>, pair: Pair<'_>, key: &Text, now: &DataDir<'_>) -> bool {
     let projects = ProjectName::of(&cx.before.model, pair.old).zip(ProjectName::of(cx.model, pair.new));
     let has_key = matches!(now.mount.map(|mount| &mount.source), Some(MountSource::Volume(own)) if own.as_str() == key.as_str());
-    !has_key && projects.is_some_and(|(was, is)| was.name == is.name && was.source == is.source)
+    let written_name = |model: &Model, node: &Node| {
+        Some(model.spell_out(model.deployment_of(node.process)?.unknown_name.as_ref()?))
+    };
+    !has_key
+        && written_name(&cx.before.model, pair.old) == written_name(cx.model, pair.new)
+        && projects.is_some_and(|(was, is)| was.name == is.name && was.source == is.source)
 }
 
 /// For a volume whose name the files do not show. The filter leaves out those that no container uses.

@@ -23,7 +23,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// A number that brokers set to more than 1, while the controllers have a lower one.
-fn lost(cx: &Context<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]) -> Option<Finding> {
+fn lost(cx: &OneCluster<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]) -> Option<Finding> {
     let wanted: Vec<(&Setting, i64)> =
         brokers.iter().filter_map(|n| n.settings.get(key).zip(number(n, key).map(|n| n.value))).collect();
     let (setting, value) = wanted.iter().copied().min_by_key(|w| w.1)?;
@@ -36,6 +36,7 @@ fn lost(cx: &Context<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]) -
     let name = spelled(controller, key);
     let names = join_nodes(controllers.iter());
     let by_default = if has.setting.is_none() { " by default" } else { "" };
+    let leaves_one_replica = key == FACTOR && has.value == 1;
     let (code, message, severity, help) = if key != IN_SYNC {
         let (what, option) = if key == FACTOR {
             ("a replication factor", "--replication-factor")
@@ -45,7 +46,11 @@ fn lost(cx: &Context<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]) -
         (
             Code::KL314,
             format!("the brokers set {key} to {value}, but the controllers use {}{by_default}", has.value),
-            Severity::Info,
+            if leaves_one_replica && cx.is_production(cx.cluster) {
+                Severity::Warning
+            } else {
+                Severity::Info
+            },
             format!(
                 "Set {name} to {value} on {names} too. The controllers' value applies whenever a client \
                  creates a topic without {what}, such as kafka-topics without {option}."
@@ -81,6 +86,7 @@ fn lost(cx: &Context<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]) -
         .help(help)
         .fix_if(Assignments::fix_numbers(cx, controllers.iter().copied(), &[key], value))
         .key(key);
+    finding.is_hint_in_old_baselines = leaves_one_replica;
     for node in brokers.iter().filter(|n| n.settings.get(key).is_some()) {
         finding = finding.node(node);
     }

@@ -1,8 +1,10 @@
 //! KL611: a cluster node whose data is neither in a named volume nor in a claim.
 
+use crate::base::faults::temporary_data::Purpose;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms;
 use knowledge::image::LogDirs;
+use model::spread::spans_machines;
 use model::storage::dirs::{Dir, dirs};
 use model::storage::keeper::{Keeper, keeper, lost_dirs};
 use model::storage::mounts::has_unknown_mount;
@@ -16,22 +18,28 @@ struct Lost<'m> {
 }
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    // A single node without a volume is nearly always a throwaway, unless it is to start with its machine.
-    let is_single = cx.cluster.nodes.len() < 2;
-    let restart = |node: &Node| cx.process_of(node)?.restart.as_ref()?.known();
-    if is_single && !cx.members().all(|node| matches!(restart(node), Some("always" | "unless-stopped"))) {
-        return;
-    }
-
-    // If no node has a volume, the cluster is probably a trial.
-    let kept = cx.members().find(|node| keeps_all(cx, node));
-    if kept.is_none() && !is_single && !cx.is_production(cx.cluster) {
-        return;
-    }
-
     let lost: Vec<Lost<'_>> = cx.members().filter_map(|node| lost(cx, node)).collect();
-    let Some(finding) = finding(cx, &lost, kept) else { return };
-    out.push(if is_single { finding.severity(Severity::Info) } else { finding });
+    if lost.is_empty() {
+        return;
+    }
+    let kept = cx.members().find(|node| keeps_all(cx, node));
+    let purpose = Purpose::of(cx, cx.cluster);
+
+    if cx.cluster.nodes.len() < 2 && !spans_machines(cx.model, cx.cluster) {
+        // A single node without a volume is nearly always a throwaway, unless it is to start with its machine.
+        if cx.members().all(|node| starts_with_machine(cx, node)) {
+            out.extend(finding(cx, &lost, kept).map(|finding| finding.severity(Severity::Info)));
+        }
+    } else if kept.is_some() {
+        out.extend(finding(cx, &lost, kept));
+    } else if purpose != Purpose::Trial {
+        out.extend(finding(cx, &lost, kept).map(|finding| purpose.grade(finding)));
+    }
+}
+
+fn starts_with_machine(cx: &Context<'_>, node: &Node) -> bool {
+    let restart = cx.process_of(node).and_then(|process| process.restart.as_ref()?.known());
+    matches!(restart, Some("always" | "unless-stopped"))
 }
 
 /// The container of a node, if its mounts show what becomes of the data.

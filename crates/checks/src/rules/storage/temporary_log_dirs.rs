@@ -1,6 +1,6 @@
 //! KL303: data in a temporary folder of the host.
 
-use crate::base::faults::temporary_data::severity;
+use crate::base::faults::temporary_data::Purpose;
 use crate::base::prelude::*;
 use model::storage::dirs::dirs;
 use model::storage::mounts::is_at_or_below;
@@ -26,12 +26,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         format!("{} stores its data in {}", node.title(), dir.path),
     )
     .label(label)
-    .severity(severity(cx))
     .help(
         "Many systems clear /tmp on reboot or after a few days, and the node then loses its data and its \
          identity.",
     )
     .advise(Advice::keep_disk(node, &dirs, None))
     .key("log.dirs");
-    out.push(finding);
+    out.push(Purpose::of_node(cx, node).grade(finding));
 }

@@ -77,6 +77,7 @@ impl Fault {
         let mut first = copies.remove(0);
 
         for copy in &copies {
+            first.is_worsened |= copy.is_worsened;
             if let Some(blame) = &mut first.blame {
                 let others = copy.culprits().into_iter().filter(|node| blame.nodes.first() != Some(node));
                 blame.nodes.extend(Vec::from_iter(others));

@@ -24,7 +24,7 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         _ => was.may_last() && was.is_same(is) == Some(false),
     };
     let is_lost =
-        |was: &&DataDir<'_>| !was.references.is_empty() && new_dirs.iter().all(|is| differ(was, is));
+        |was: &&DataDir<'_>| was.path.contains([HOLE, '$', '{']) && new_dirs.iter().all(|is| differ(was, is));
     let from = old_dirs.iter().find(is_lost)?;
     let is_added = |is: &&DataDir<'_>| old_dirs.iter().all(|was| was.is_same(is) != Some(true));
     let to = new_dirs.iter().find(is_added);

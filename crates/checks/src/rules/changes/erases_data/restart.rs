@@ -3,6 +3,7 @@
 //! Replicas are no excuse. Real clusters have lost their committed offsets this way, and all replicas of a
 //! partition when the nodes restarted without waiting.
 
+use crate::base::changes::transition::Transition;
 use crate::base::changes::view::{Pair, has_partitions};
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
@@ -10,6 +11,7 @@ use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::platform::rolling::{is_erased_by_restart, leaves_container_data};
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms_in_revision;
+use model::spread::spans_machines;
 
 /// Can a restart erase data? Only then does this rule need to know the restarts.
 pub fn has_data_at_stake(revision: &Revision) -> bool {
@@ -38,15 +40,24 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 /// The nodes that run, and start empty if they get the later files.
 pub(crate) fn erased_by_restart<'m>(cx: &OneChange<'m>) -> Vec<Pair<'m>> {
     let Revision { model: before, health, .. } = cx.before;
-    // A cluster without a data volume in either revision is made to be thrown away.
-    if !cx.earlier().any(|old| has_volume(before, health, old))
+    // A cluster on one machine that has no data volume in either revision is made to be thrown away.
+    if !spans_machines(before, cx.old_cluster)
+        && !cx.earlier().any(|old| has_volume(before, health, old))
         && !cx.later().any(|new| has_volume(cx.model, cx.health, new))
     {
         return Vec::new();
     }
 
     let running = cx.pairs().filter(|pair| !health.fails(&pair.old.name));
-    running.filter(|pair| is_erased_by_restart(before, pair.old) || leaves_data(cx, *pair)).collect()
+    running.filter(|pair| cx.transition().erases_data_of(pair.old, pair.new)).collect()
+}
+
+impl Transition<'_> {
+    /// Whether the node certainly starts without its data when it is restarted with the later files.
+    pub fn erases_data_of(self, old: &Node, new: &Node) -> bool {
+        let before = &self.before.model;
+        is_erased_by_restart(before, old) || leaves_container_data(before, old, self.model, new)
+    }
 }
 
 /// A node that fails with the earlier files still has data if those were never deployed.

@@ -1,8 +1,9 @@
 //! KL017, KL303, KL629: volumes of pods whose files do not last, or cannot be run or changed.
 
-use crate::base::faults::temporary_data::severity;
+use crate::base::faults::temporary_data::Purpose;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms;
+use model::spread::spans_machines;
 use model::storage::dirs::dirs;
 use reading::container::MountKind;
 
@@ -12,9 +13,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     edited_config_map(cx, out);
 }
 
-/// A StatefulSet is there to keep data. A Deployment with an `emptyDir` is usually meant to be thrown away.
 fn in_empty_dir(cx: &OneNode<'_>) -> Option<Finding> {
-    cx.model.pod(cx.node)?.set.as_ref()?;
+    let pod = cx.model.pod(cx.node)?;
     let (node, process) = (cx.node, cx.process_of(cx.node)?);
     let empty_dir_at =
         |path: &str| process.mount_at(path).filter(|mount| mount.kind == MountKind::Volume(Some("emptyDir")));
@@ -23,15 +23,22 @@ fn in_empty_dir(cx: &OneNode<'_>) -> Option<Finding> {
     dirs.retain(|dir| empty_dir_at(dir.path).is_some());
     let volume = empty_dir_at(dirs.first()?.path)?;
 
+    // A StatefulSet is there to keep data, but a single pod of a Deployment is usually meant to be thrown away.
+    let spans_pods = || {
+        cx.cluster_of(node).and_then(|at| cx.cluster_at(at)).is_some_and(|own| spans_machines(cx.model, own))
+    };
+    if pod.set.is_none() && !spans_pods() {
+        return None;
+    }
+
     let message = format!("{} stores its data in an emptyDir, which is deleted with its pod", node.title());
     let finding = Finding::at(Code::KL303, volume.target.slice(), message)
         .label("not persistent")
-        .severity(severity(cx))
-        .help("Each update of the StatefulSet replaces its pods, and their data is lost.")
+        .help(format!("Each update of the {} replaces its pods, and their data is lost.", pod.kind))
         .advise(Advice::keep_disk(node, &dirs, Some(volume)))
         .precaution(terms(cx, node).precaution)
         .key("log.dirs");
-    Some(finding)
+    Some(Purpose::of_node(cx, node).grade(finding))
 }
 
 fn not_executable(cx: &OneNode<'_>) -> Option<Finding> {

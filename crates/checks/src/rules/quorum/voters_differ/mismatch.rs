@@ -43,6 +43,14 @@ impl<'m> Mismatch<'m> {
         Some(Mismatch { list, reference, differences })
     }
 
+    /// The ids of the voters in which the two lists differ.
+    pub(super) fn voter_ids(&self) -> Vec<i32> {
+        self.differences
+            .iter()
+            .filter_map(|difference| difference.actual().or(difference.expected())?.id)
+            .collect()
+    }
+
     pub(super) fn outcome(&self, cx: &Context<'_>) -> Outcome {
         let node = self.list.node;
 

@@ -186,6 +186,8 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
             not_in_baselines: Vec::from_iter(
                 finding.not_in_baselines.iter().filter_map(|at| Some(cx.model.node(*at)?.name.clone())),
             ),
+            is_hint_in_old_baselines: finding.is_hint_in_old_baselines,
+            is_worsened: finding.is_worsened,
             former_key: None,
             in_other_stages: Vec::new(),
             stages: None,

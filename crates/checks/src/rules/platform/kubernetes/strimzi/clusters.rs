@@ -4,6 +4,7 @@
 
 use super::resources::{all, clusters};
 use crate::base::advice::fewer_replicas::for_brokers;
+use crate::base::faults::temporary_data::Purpose;
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
 use model::strimzi_details::StrimziDetails;
@@ -74,7 +75,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             found.extend(controllers_with_zookeeper(cluster, pools));
         }
         found.extend(without_annotations(cluster, pools, versions));
-        found.extend(pools.iter().filter_map(|pool| ephemeral(pool, pools)));
+        found.extend(pools.iter().filter_map(|pool| ephemeral(cx, cluster, pool, pools)));
 
         for finding in found {
             out.push(cx.about(cx.model.node(cluster.node), finding));
@@ -438,7 +439,7 @@ fn is_old(release: &str) -> bool {
 }
 
 /// The data of a pool is lost with its pods.
-fn ephemeral(pool: &Pool, pools: &[&Pool]) -> Option<Finding> {
+fn ephemeral(cx: &Context<'_>, cluster: &StrimziCluster, pool: &Pool, pools: &[&Pool]) -> Option<Finding> {
     let kind = pool.ephemeral.as_ref()?;
     let lasting = || pools.iter().filter(|pool| pool.has_claims);
     if pool.role("controller").is_some()
@@ -458,9 +459,10 @@ fn ephemeral(pool: &Pool, pools: &[&Pool]) -> Option<Finding> {
     let message = format!("the node pool {} has ephemeral storage, which keeps no data", pool.name);
     let finding = Finding::at(Code::KL303, kind.slice(), message)
             .label("lost with each pod")
-            .severity(Severity::Info)
-            .help("That is fine for tests. Otherwise write type: persistent-claim, with a size. If the cluster has data, do that in a new node pool, and reassign the partitions.")
+            .help("Unless the cluster is only for tests, write type: persistent-claim, with a size. If the cluster has data, do that in a new node pool, and reassign the partitions.")
             .keeps_data()
             .key("storage");
+    let mut finding = Purpose::of_node(cx, cx.model.node(cluster.node)?).grade(finding);
+    finding.is_hint_in_old_baselines = true;
     Some(finding)
 }
