@@ -4,7 +4,7 @@
 use std::ops::Range;
 
 use crate::by_name;
-use crate::source::{File, MARK, Span};
+use crate::source::{File, MARK};
 
 /// What comes before and after the text of a comment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -66,12 +66,6 @@ pub fn split(comment: &str) -> Option<(Signs, Range<usize>)> {
 /// A comment inside would change a value such as `user_data`, which can replace the machine.
 pub fn lines_covered(file: &File, line: usize) -> Range<usize> {
     line..end_of_here_document(file, line).unwrap_or(line + 1)
-}
-
-/// May this comment or its indent be in what Ansible renders, so that removing it changes the file on each host?
-pub fn reaches_hosts(file: &File, comment: Span) -> bool {
-    let is_hidden = file.text(comment.range()).starts_with(JINJA.open) && file.position(comment.start).1 == 1;
-    file.template.is_some() && !is_hidden
 }
 
 /// Is it for Terraform or Nomad?

@@ -353,7 +353,8 @@ fn actions(c: &mut Complaints) {
     let (folder, _) = hosts("actions");
     let name = "host1/compose.yml";
     let text = fs::read_to_string(folder.join(name)).unwrap().replace("KAFKA_LOG_DIRS", "KAFKA_LOG_DRIS");
-    let text = format!("{text}# kraftlint: ignore[KL101]\n");
+    let text =
+        format!("{text}# kraftlint: ignore[KL101]\n").replace("NAMES: CONTROLLER", "NAMES: controller");
     fs::write(folder.join(name), &text).unwrap();
     let mut session = Session::new(&folder);
     let at = json!({ "line": 15, "character": 10 });
@@ -378,7 +379,7 @@ fn actions(c: &mut Complaints) {
     let safe = talk.result(all_safe);
     c.equal("actions for a file that is saved", &Some(1), &safe.as_array().map(Vec::len));
     let changed = talk.changed(&folder, &safe[0]["edit"]).remove(name);
-    c.equal("after all safe fixes", &Some(text.replace("# kraftlint: ignore[KL101]\n", "")), &changed);
+    c.equal("after all safe fixes", &Some(text.replace("NAMES: controller", "NAMES: CONTROLLER")), &changed);
 }
 
 fn shared_fix(c: &mut Complaints) {

@@ -7,7 +7,6 @@ use crate::base::diagnostic::code::Code;
 use crate::base::nested;
 use crate::base::prelude::*;
 use crate::base::settings::SettingsFile;
-use reading::comment_signs::reaches_hosts;
 use reading::source::{File, Sources};
 
 /// Longer names are shortened in messages.
@@ -80,9 +79,7 @@ pub(crate) fn check(suppressions: &Suppressions, cx: &Context<'_>, out: &mut Sin
                 } else {
                     None
                 };
-                let safety =
-                    if reaches_hosts(file, suppression.comment) { Safety::Unsafe } else { Safety::Safe };
-                add(unused(&name, named.span, edit, safety));
+                add(unused(&name, named.span, edit));
             }
         }
     }
@@ -126,7 +123,7 @@ fn shown(name: &str) -> String {
     name.chars().take(LONGEST_SHOWN).collect()
 }
 
-fn unused(name: &str, span: Span, edit: Option<Span>, safety: Safety) -> Finding {
+fn unused(name: &str, span: Span, edit: Option<Span>) -> Finding {
     let finding = Finding::new(
         Code::KL901,
         span,
@@ -134,12 +131,13 @@ fn unused(name: &str, span: Span, edit: Option<Span>, safety: Safety) -> Finding
     )
     .label("unused ignore comment")
     .help(
-        "The problem has been fixed, or the comment is on the wrong line. Remove the comment, or, \
-                 if the finding is still reported, move the comment to a line that the finding points to.",
+        "Remove the comment if the problem has been fixed. If the finding is still reported, move the comment to a line \
+         that the finding points to. Keep it if a run on other paths or with other options needs it.",
     );
     let Some(span) = edit else { return finding };
     let edits = vec![Edit { span, replacement: String::new() }];
-    finding.fix(Fix { safety, message: "remove it".to_owned(), edits })
+    // No run can tell that the rule also finds nothing in a larger folder, in another Kafka release or with other options.
+    finding.fix(Fix { safety: Safety::Unsafe, message: "remove it".to_owned(), edits })
 }
 
 /// A comment with the spaces before it, or its whole line if that contains nothing else.

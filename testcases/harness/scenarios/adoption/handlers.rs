@@ -142,6 +142,7 @@ fn both_forms(c: &mut Complaints) {
     edit(&folder.join(TEMPLATE), "thraeds", "threads");
     commit(&folder);
     run::run(&folder, &["--select", "KL50,KL901", "--fix"]);
-    c.lacks(&fs::read_to_string(folder.join(TEMPLATE)).unwrap(), &["{#"]);
     c.has(&plan(&folder), &["Verdict: nothing to do"]);
+    run::run(&folder, &["--select", "KL50,KL901", "--fix", "--unsafe-fixes"]);
+    c.lacks(&fs::read_to_string(folder.join(TEMPLATE)).unwrap(), &["{#", "kraftlint"]);
 }
