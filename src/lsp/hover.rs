@@ -7,7 +7,7 @@ use super::markup::{self, Block};
 use crate::key_names::one_key;
 use crate::output::{key, plain};
 use engine::cluster::Node;
-use engine::diagnostic::Secrets;
+use engine::diagnostic::{Secrets, is_part_of_secret};
 use engine::kafka::version::VersionSet;
 use reading::source::Span;
 
@@ -26,20 +26,25 @@ pub(super) fn hover(cursor: &Cursor<'_>) -> Option<Hover> {
 fn variable(cursor: &Cursor<'_>) -> Option<(Span, Vec<Block>)> {
     let (span, name) = cursor.variable()?;
     let variables = cursor.variables();
+    let secrets = Secrets::new(cursor.sources());
     let text = match variables.iter().rev().find(|(known, _)| known.as_str() == name) {
         Some((_, value)) => {
             let place = place(cursor, value.place());
-            let shown = Secrets::new(cursor.sources()).value(&name, value.as_str(), &value.slice().spans());
+            let shown = secrets.value(&name, value.as_str(), &value.slice().spans());
             let lines = format!("{name}={shown}").lines().map(str::to_owned).collect();
             vec![Block::Code(lines), Block::Text(format!("Set in {place}"))]
         }
+        // A password with a dollar sign.
+        None if !secrets.touching(span.file, span.range()).is_empty() => return None,
         None => vec![Block::Code(vec![name]), Block::Text("No .env file sets this variable.".to_owned())],
     };
     Some((span, text))
 }
 
 fn about_key(cursor: &Cursor<'_>) -> Option<(Span, Vec<Block>)> {
-    let settings = cursor.settings();
+    let secrets = Secrets::new(cursor.sources());
+    let mut settings = cursor.settings();
+    settings.retain(|(_, setting)| !is_part_of_secret(&secrets, setting.key(), &setting.name));
     let word = cursor.word();
     let name = cursor.sources().text(word).into_owned();
     // A variable may go into several settings. The shortest has the least besides it.

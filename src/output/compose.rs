@@ -9,7 +9,7 @@ use std::io;
 
 use super::text::{Audience, tamed};
 use super::{Views, plain};
-use engine::diagnostic::mask;
+use engine::diagnostic::{is_part_of_secret, mask};
 use engine::path_base::PathBase;
 use reading::compose::{Problem, Resolved, Service};
 use reading::container::{Gap, MountKind, MountSource, Port, PortRange};
@@ -163,12 +163,17 @@ fn service(s: &Service, path_base: &PathBase, views: &Views<'_>) -> Vec<Field> {
     if !s.environment.is_empty() {
         // A mapping has no order, so the names are sorted.
         let mut all: Vec<_> = s.environment.iter().collect();
-        all.order_by(|a, b| a.name.as_str().cmp(b.name.as_str()));
+        let name = |v: &reading::compose::Variable| {
+            let is_secret = is_part_of_secret(&views.secrets, v.name.as_str(), &v.name);
+            if is_secret { mask::HIDDEN } else { v.name.as_str() }.to_owned()
+        };
+        all.order_by_key(|v| name(v));
+        all.dedup_by_key(|v| name(v));
         let value = |v: &reading::compose::Variable| match &v.value {
             Some(text) => views.secrets.value(v.name.as_str(), text.as_str(), &text.slice().spans()).into(),
             None => Value::Null,
         };
-        let map: Map<String, Value> = all.iter().map(|v| (v.name.as_str().to_owned(), value(v))).collect();
+        let map: Map<String, Value> = all.iter().map(|v| (name(v), value(v))).collect();
         let span = |v: &&reading::compose::Variable| Some(v.value.as_ref().unwrap_or(&v.name).span());
         add("environment", map.into(), all.iter().map(span).collect());
     }
@@ -287,7 +292,7 @@ fn volume(mount: &reading::compose::Mount, path_base: &PathBase) -> Value {
         }
     };
     if let Some(source) = source {
-        map.insert("source".into(), source.into());
+        map.insert("source".into(), mask::mask_lines(&source).into());
     }
     // Go's `path.Clean`, which also applies to the long form.
     let target = path::normalise(mount.target.as_str());

@@ -35,12 +35,18 @@ fn hide_variables<'m>(variables: impl Iterator<Item = &'m Variable>, sources: &m
 fn hide_values<'m>(values: impl Iterator<Item = (&'m str, &'m Text)>, sources: &mut Sources) {
     // Thousands of nodes have the same few keys.
     let mut keys = HashMap::default();
-    let is_secret = |(key, value): &(&'m str, &Text)| {
-        *keys.entry(*key).or_insert_with(|| mask::is_secret_key(key))
-            && value.known().is_none_or(|value| mask::value(key, value) != value)
-    };
-    for (_, value) in values.filter(is_secret) {
+    for (key, value) in values {
         let text = value.as_str();
+        let is_secret = *keys.entry(key).or_insert_with(|| mask::is_secret_key(key))
+            && value.known().is_none_or(|value| mask::value(key, value) != value);
+        if !is_secret {
+            for secret in mask::credentials(text) {
+                let secret = value.slice().range(secret);
+                hide_sources(secret, secret.known().is_some(), sources);
+            }
+            continue;
+        }
+
         // The user of a login is no secret.
         let secrets = if text.contains("LoginModule") {
             mask::secrets(text)
@@ -48,14 +54,19 @@ fn hide_values<'m>(values: impl Iterator<Item = (&'m str, &'m Text)>, sources: &
             Vec::from_iter(Some(0..text.len()))
         };
         for secret in secrets {
-            let mut spans = value.slice().range(secret.clone()).spans();
-            if value.known().is_some() {
-                // A name or a number that is only a part of it has other uses.
-                spans.retain(|span| span.range().len() * 4 >= secret.len() * 3);
-            } else {
-                spans.retain(|span| mask::has_stray_dollar(*span, sources));
-            }
-            spans.into_iter().for_each(|span| sources.hide(span));
+            hide_sources(value.slice().range(secret), value.known().is_some(), sources);
         }
     }
+}
+
+/// Marks the places from which `secret` comes. If it is not known, they may be the names of variables, which are no secrets.
+fn hide_sources(secret: Slice<'_>, is_known: bool, sources: &mut Sources) {
+    let mut spans = secret.spans();
+    if is_known {
+        // A name or a number that is only a part of it has other uses.
+        spans.retain(|span| span.range().len() * 4 >= secret.as_str().len() * 3);
+    } else {
+        spans.retain(|span| mask::has_stray_dollar(*span, sources));
+    }
+    spans.into_iter().for_each(|span| sources.hide(span));
 }

@@ -24,7 +24,7 @@ impl Fingerprints {
         sources: &Sources,
         path_base: &PathBase,
     ) {
-        d.help_layout.former_key = secrets::clean(d, secrets);
+        d.help_layout.former_key = secrets::clean(d, secrets).or(d.help_layout.former_key.take());
         d.help_layout.parties.drop_repeats();
         d.former_fingerprint = None;
         self.number(d, sources, path_base);

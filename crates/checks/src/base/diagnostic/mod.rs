@@ -42,7 +42,7 @@ use reading::source::{FileId, Sources, Span, path};
 pub use reading::text::Edit;
 use reading::text::{Slice, Text};
 pub(crate) use secrets::hide_earlier_remarks;
-pub use secrets::{Secrets, shown_topic_name};
+pub use secrets::{Secrets, is_part_of_secret, shown_topic_name};
 
 /// The maximum number of labels and nodes to compare with a new one, because a finding may have tens of
 /// thousands.

@@ -14,7 +14,7 @@ use model::mention::unmarked;
 use reading::hash::HashSet;
 use reading::sort::{Order as _, distinct};
 use reading::source::{FileId, Sources, Span};
-use reading::text::Text;
+use reading::text::{HOLE, Text};
 
 /// How far from a label to look for secrets that a text may quote.
 const NEAR: usize = 4096;
@@ -48,6 +48,16 @@ impl<'s> Secrets<'s> {
 
     /// The `value` of `key` as it may be shown. It was put together from the bytes at `spans`, of which some may be secret.
     pub fn value<'a>(&self, key: &str, value: &'a str, spans: &[Span]) -> Cow<'a, str> {
+        // In a template, the end of `ann:pass@word@host` is taken for a placeholder, so the value no longer looks like an address.
+        let has_sign = |span: &Span| {
+            let file = self.sources.file(span.file);
+            self.touching(span.file, span.range())
+                .iter()
+                .any(|secret| file.text(secret.clone()).contains('@'))
+        };
+        if (value.contains(HOLE) || value.contains("${…}")) && spans.iter().any(has_sign) {
+            return mask::HIDDEN.into();
+        }
         self.hide_parts(value, spans, mask::value(key, value))
     }
 
@@ -63,6 +73,18 @@ impl<'s> Secrets<'s> {
         // An escape or a line end between two parts says nothing.
         let texts = texts.filter(|text| text.len() > 2 && text.contains(char::is_alphanumeric));
         texts.fold(shown, |shown, secret| shown.replace(&*secret, mask::HIDDEN).into())
+    }
+
+    /// The `address` at `span`, without the start of a password at its end. A shell ends the command at the `;` of `ann:pass;word@host`.
+    pub(crate) fn without_cut_password(&self, address: &str, span: Span) -> String {
+        let range = span.range();
+        let is_cut = |secret: &&Range<usize>| range.start < secret.start && range.end < secret.end;
+        let secret = self.touching(span.file, span.range()).iter().find(is_cut);
+        let start = secret.map(|secret| self.sources.file(span.file).text(secret.start..range.end));
+        match start.and_then(|start| address.strip_suffix(&*start)) {
+            Some(user) => format!("{user}{}", mask::HIDDEN),
+            None => address.to_owned(),
+        }
     }
 
     fn is_secret(&self, span: Span) -> bool {
@@ -133,6 +155,19 @@ impl<'s> Secrets<'s> {
 /// The name of a topic as it may be shown. A variable may have put a secret into it.
 pub fn shown_topic_name<'t>(secrets: &Secrets<'_>, name: &'t Text) -> Cow<'t, str> {
     secrets.hide_parts(name.as_str(), &name.slice().spans(), name.as_str().into())
+}
+
+/// Whether `key`, which is written as `name`, is itself part of a secret. A parser takes a line of a private key for a key, and
+/// also a password on a line of its own.
+pub fn is_part_of_secret(secrets: &Secrets<'_>, key: &str, name: &Text) -> bool {
+    let span = name.span();
+    // A key that a chart or an image adds for a secret has the place of its value.
+    let is_added = || mask::is_secret_key(key) && !secrets.sources.text(span).contains(key);
+    !is_known_key(key) && !secrets.touching(span.file, span.range()).is_empty() && !is_added()
+}
+
+fn is_known_key(key: &str) -> bool {
+    mask::is_setting(key) || key.starts_with("listener.name.")
 }
 
 /// A message may have a value in lower or upper case, or read as Latin-1, as Kafka does.
@@ -213,10 +248,18 @@ impl Near {
             }
         }
         if holds_label {
-            self.words.extend(words(whole).map(str::to_owned));
+            // Kafka drops the backslashes of a property file, and reads it as Latin-1.
+            let as_read = String::from_iter(whole.bytes().filter(|byte| *byte != b'\\').map(char::from));
+            self.words.extend(words(whole).chain(words(&as_read)).map(str::to_owned));
             let digits = whole.trim_start_matches(['+', '-', '.']);
             self.is_number |= digits.starts_with(|c: char| c.is_ascii_digit());
         }
+    }
+
+    /// Is `key` part of a secret that contains a label?
+    fn has_key(&self, key: &str) -> bool {
+        let is_piece = || !is_known_key(key) && words(key).any(|word| self.words.contains(word));
+        self.words.contains(key) || is_piece() && words(key).all(|word| self.words.contains(word))
     }
 
     /// Does `text` reveal part of a secret that contains a label? `names` are not secrets.
@@ -245,7 +288,7 @@ impl Near {
     }
 
     fn without_secrets<'t>(&self, text: &'t str, names: &[String], instead: &'t str) -> Cow<'t, str> {
-        if self.is_told_by(text, names) {
+        if self.is_told_by(&mask::without_credentials(text), names) {
             return instead.into();
         }
         self.whole.iter().fold(mask::mask_message(text), |shown, secret| {
@@ -322,19 +365,20 @@ pub(super) fn clean(d: &mut Diagnostic, secrets: &Secrets<'_>) -> Option<String>
     let mut near = secrets.near(d.labels().map(|(label, _)| label.span));
     let was_hidden = |key: &&String| d.labels().any(|(label, _)| follows_secret(key, label.span, secrets));
     let mut former = d.keys.first().filter(was_hidden).map(|_| mask::HIDDEN.to_owned());
-    for (i, key) in d.keys.iter_mut().enumerate().filter(|(_, key)| near.words.contains(key.as_str())) {
+    for (i, key) in d.keys.iter_mut().enumerate().filter(|(_, key)| near.has_key(key)) {
         let key = std::mem::replace(key, mask::HIDDEN.to_owned());
         former = (i == 0).then_some(key).or(former);
     }
     for party in &mut d.help_layout.parties.all {
         if let Some(masked) = near.clean_marked(&party.name, &[], mask::HIDDEN) {
-            party.name = masked;
+            party.unmasked_name = Some(std::mem::replace(&mut party.name, masked));
         }
         let parts = std::mem::take(&mut party.name_parts);
         let shown = secrets.hide_parts(&party.name, &parts, party.name.as_str().into()).into_owned();
         if shown != party.name {
             near.remarks.push((party.name.clone(), shown.clone()));
-            party.unmasked_name = Some(std::mem::replace(&mut party.name, shown));
+            let name = std::mem::replace(&mut party.name, shown);
+            party.unmasked_name.get_or_insert(name);
         }
     }
     clean_texts(d, &near);

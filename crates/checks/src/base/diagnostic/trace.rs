@@ -64,7 +64,7 @@ pub(crate) fn to_origins(d: &mut Diagnostic, sources: &Sources, secrets: &Secret
     if d.labels().all(|(label, _)| rendering(label.span).is_none()) {
         return;
     }
-    secrets::clean(d, secrets);
+    d.help_layout.former_key = secrets::clean(d, secrets);
 
     let primary = rendering(d.primary.span);
     let through = primary.and_then(|own| own.at(d.primary.span)?.through);

@@ -2,7 +2,7 @@
 //!
 //! Verdicts use all findings, even those that are hidden or ignored later: ignoring a finding does not make a node start.
 
-use crate::base::diagnostic::mask;
+use crate::base::diagnostic::{Secrets, is_part_of_secret, mask};
 use crate::base::prelude::*;
 use crate::base::report::{self, Config, Verdict};
 use crate::base::settings::Detail;
@@ -64,8 +64,9 @@ pub(crate) fn clusters(
         }
     }
     let Loaded { sources, model, clusters, .. } = loaded;
+    let secrets = Secrets::new(sources);
     // Only `show` prints them.
-    let routes = (wanted >= Detail::Settings).then(|| Routes::new(model, clusters));
+    let routes = (wanted >= Detail::Settings).then(|| Routes::new(model, clusters, &secrets));
     let clients = |cluster: &Cluster| {
         let mut connections = routes.as_ref().map(|routes| routes.of_clients(cluster)).unwrap_or_default();
         let clients = cluster.clients.iter().filter_map(|i| Some((*i, model.clients.get(*i)?)));
@@ -95,6 +96,7 @@ pub(crate) fn clusters(
                     host: (wanted > Detail::Names).then(|| model.host_label(n)).flatten(),
                     // `Cluster::lacks_nodes` asks for them.
                     voters: (wanted > Detail::Names || !cluster.complete).then(|| voters(n)).flatten(),
+                    settings: settings(n, &secrets, wanted),
                     ..node(sources, n, refused.get(&n.at).copied().unwrap_or_default(), wanted)
                 })
                 .collect(),
@@ -226,7 +228,6 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         starts,
         config,
         verdicts,
-        settings: settings(node, wanted),
         ..named
     }
 }
@@ -242,7 +243,7 @@ fn entries(node: &Node, key: &str) -> Option<Vec<String>> {
     Some(list::filled(shown.slice()).map(|entry| entry.as_str().to_owned()).collect())
 }
 
-fn settings(node: &Node, wanted: Detail) -> Vec<report::Setting> {
+fn settings(node: &Node, secrets: &Secrets<'_>, wanted: Detail) -> Vec<report::Setting> {
     if wanted < Detail::Settings {
         return Vec::new();
     }
@@ -253,7 +254,11 @@ fn settings(node: &Node, wanted: Detail) -> Vec<report::Setting> {
         .filter(|s| !s.value.as_str().is_empty() || s.key().contains('.'))
         .map(|s| node.provided.iter().find(|written| written.key() == s.key()).unwrap_or(s))
         .map(|s| report::Setting {
-            key: s.key().replace(HOLE, "${…}"),
+            key: if is_part_of_secret(secrets, s.key(), &s.name) {
+                mask::HIDDEN.to_owned()
+            } else {
+                s.key().replace(HOLE, "${…}")
+            },
             value: s.value.as_str().replace(HOLE, "${…}"),
             origin: if s.origin == Origin::Image && node.member.is_some() {
                 "operator"

@@ -1,6 +1,6 @@
 //! The connections of clients, tools and nodes, as plain data for `show`.
 
-use crate::base::diagnostic::mask;
+use crate::base::diagnostic::{Secrets, mask};
 use crate::base::lookups::calls::{Call, Side};
 use crate::base::lookups::health_target::{Asked, asked};
 use crate::base::prelude::*;
@@ -16,12 +16,13 @@ const FEW: usize = 16;
 pub(crate) struct Routes<'m> {
     model: &'m Model,
     clusters: &'m Clusters,
+    secrets: &'m Secrets<'m>,
     cluster_of: Table<NodeRef, Option<ClusterRef>>,
 }
 
 impl<'m> Routes<'m> {
-    pub(crate) fn new(model: &'m Model, clusters: &'m Clusters) -> Routes<'m> {
-        Routes { model, clusters, cluster_of: cluster_of(clusters, model) }
+    pub(crate) fn new(model: &'m Model, clusters: &'m Clusters, secrets: &'m Secrets<'m>) -> Routes<'m> {
+        Routes { model, clusters, secrets, cluster_of: cluster_of(clusters, model) }
     }
 
     /// The connections of each client of a cluster, also those to other clusters.
@@ -70,12 +71,14 @@ impl<'m> Routes<'m> {
             told.filter(|told| told.listener.name == answer.listener.name)
         });
         let own = connection.credentials(self.model, cluster);
+        let plain = asks(connection.asked, answer);
         report::Connection {
+            asked: self.secrets.without_cut_password(&plain.asked, plain.span),
             sent_to: sent_to.map(|told| shown(address(told.listener.entry))).collect(),
             speaks: own.protocol.known().map(str::to_owned),
             mechanism: own.mechanism.known().map(str::to_owned),
             user: own.user.known().and_then(|user| harmless(user, own.password.known())),
-            ..asks(connection.asked, answer)
+            ..plain
         }
     }
 
@@ -138,11 +141,7 @@ fn of_health_checks(model: &Model, cluster: &Cluster, node: &Node) -> Vec<report
 /// A connection of which only the address and the answer are known.
 fn asks(address: Slice<'_>, answer: Option<Answer<'_>>) -> report::Connection {
     report::Connection {
-        // `kafka://ann:password@bus:9092`
-        asked: match address.rsplit_once(b'@') {
-            Some((_, rest)) => format!("{}@{}", mask::HIDDEN, shown(rest)),
-            None => shown(address),
-        },
+        asked: shown(address),
         span: address.span(),
         answer: answer.map(|answer| (answer.node.name.clone(), answer.listener.name.to_owned())),
         protocol: answer.and_then(|answer| answer.node.protocol_of(answer.listener.name)).map(str::to_owned),
@@ -178,5 +177,5 @@ fn address(entry: Slice<'_>) -> Slice<'_> {
 }
 
 fn shown(text: Slice<'_>) -> String {
-    text.as_str().replace(HOLE, "${…}")
+    mask::part_of_value(text).replace(HOLE, "${…}")
 }

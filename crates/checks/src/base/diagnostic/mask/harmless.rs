@@ -110,8 +110,13 @@ fn dotted(key: &str) -> String {
 }
 
 /// Is `word` the name of a setting, even without a `=` after it?
-pub(super) fn is_setting(word: &str) -> bool {
+pub(crate) fn is_setting(word: &str) -> bool {
     SETTINGS.contains(word) || word.starts_with("KAFKA_") && word.chars().all(is_name_part)
+}
+
+/// Is `word` a keyword or a common program, such as `fi` or `exit`?
+pub(super) fn is_syntax(word: &str) -> bool {
+    SYNTAX.contains(word.to_ascii_lowercase().as_str())
 }
 
 pub(super) fn is_name_part(c: char) -> bool {
@@ -202,7 +207,7 @@ pub(super) fn speaks_for_itself(word: &str) -> bool {
             .trim_end_matches(['k', 'm', 'g', 's', 'K', 'M', 'G', 'i'])
             .split(['.', ':', '-'])
             .all(is_number)
-        || SYNTAX.contains(word.to_ascii_lowercase().as_str())
+        || is_syntax(word)
         || starts(&[
             "/",
             "./",

@@ -10,15 +10,10 @@ use super::harmless::{Trust, trust};
 use super::phrases::{announces_block, inside, is_key_char};
 use knowledge::secret::{LONGEST_KEY, has_part, is_reference, is_secret_key};
 
-/// False for a text in which [`inside`] and [`leading`] find no secret; a URL may still have one.
+/// False for a text in which [`inside`] and [`leading`] find no secret.
 fn may_show_secret(text: &str) -> bool {
     const MARKS: [&str; 6] = ["curl", "--user", "user_", "-u ", "-----BEGIN", "\\"];
     has_part(text) || MARKS.iter().any(|mark| text.contains(mark))
-}
-
-/// False for a line without a password in an address: lists of listeners have no `@`.
-fn may_show_url(line: &str) -> bool {
-    line.contains('@') && line.contains(':')
 }
 
 /// What the previous lines mean for this one.
@@ -51,7 +46,9 @@ impl State {
 
 /// The byte ranges of `file` that must be hidden, as returned by [`secrets`].
 pub fn of_file(file: &File) -> Vec<Range<usize>> {
-    let mut found = secrets(&text_of(file));
+    let text = text_of(file);
+    let mut found = secrets(&text);
+    found.extend(super::stray_lines::below_secret_keys(file.name(), &text));
     found.extend_from_slice(file.hidden());
     merge(found)
 }
@@ -71,11 +68,10 @@ pub fn touching(secrets: &[Range<usize>], range: Range<usize>) -> &[Range<usize>
 
 /// The byte ranges of `text` that must be hidden: sorted, without overlaps, on character boundaries.
 pub fn secrets(text: &str) -> Vec<Range<usize>> {
-    let mut found = Vec::new();
+    let mut found = super::credentials(text);
     super::manifests::secrets(text, &mut found);
     super::remarks::secrets(text, &mut found);
     if !may_show_secret(text) {
-        urls(text, &mut found);
         return merge(found);
     }
     let mut state = State::default();
@@ -89,21 +85,6 @@ pub fn secrets(text: &str) -> Vec<Range<usize>> {
         at += length + 1;
     }
     merge(found)
-}
-
-/// The passwords in URLs, for a text without other secrets.
-fn urls(text: &str, found: &mut Vec<Range<usize>>) {
-    let mut at = 0;
-    for url in memchr::memchr_iter(b'@', text.as_bytes()) {
-        if url < at {
-            continue;
-        }
-        let head = text.get(..url).unwrap_or("");
-        let start = head.rfind(['\n', '\r']).map_or(0, |i| i + 1);
-        let rest = text.get(url..).unwrap_or("");
-        at = url + memchr::memchr2(b'\n', b'\r', rest.as_bytes()).unwrap_or(rest.len());
-        line(text.get(start..at).unwrap_or(""), start, &[], &mut State::default(), found);
-    }
 }
 
 /// The same bytes in sorted ranges that do not overlap.
@@ -128,7 +109,7 @@ fn line(
     out: &mut Vec<Range<usize>>,
 ) {
     // Excludes nearly all lines at once.
-    if state.is_idle() && !may_show_secret(line) && !may_show_url(line) {
+    if state.is_idle() && !may_show_secret(line) {
         return;
     }
     let body = line.trim_start();

@@ -1,10 +1,10 @@
 //! Secrets: hides them in files, values and messages.
 //!
 //! Text is shown only if it is known to be harmless (`harmless`, `unknown`), or if a finding is about it or the user asks for it. Even
-//! then, what is known to be secret is hidden (`lines`, `phrases`, `manifests`, `remarks`). Only keys and the form of the text decide, so this works
+//! then, what is known to be secret is hidden (`lines`, `phrases`, `credentials`, `stray_lines`, `manifests`, `remarks`). Only keys and the form of the text decide, so this works
 //! for files that could not be parsed. For secrets that findings quote, see `secrets`; for what other programs write, `message`.
 
-mod addresses;
+mod credentials;
 mod dollar;
 mod harmless;
 mod lines;
@@ -12,14 +12,17 @@ mod manifests;
 pub(crate) mod message;
 mod phrases;
 mod remarks;
+mod stray_lines;
 mod unknown;
 mod urls;
 
 use std::borrow::Cow;
 use std::ops::Range;
 
+pub(crate) use credentials::credentials;
 pub(crate) use dollar::has_stray_dollar;
 pub use harmless::is_ordinary;
+pub(crate) use harmless::is_setting;
 pub use knowledge::secret::is_secret_key;
 pub use lines::{merge, of_file, secrets, touching};
 pub use unknown::{is_configuration, is_harmless_alone, unknown};
@@ -27,6 +30,7 @@ pub use unknown::{is_configuration, is_harmless_alone, unknown};
 use harmless::Trust;
 use knowledge::secret::is_reference;
 use phrases::inside;
+use reading::text::Slice;
 
 /// Replaces a secret where the width of the text does not matter, so that even its length remains unknown.
 pub const HIDDEN: &str = "********";
@@ -39,6 +43,9 @@ pub fn value<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
     // `user_alice="…"`: an option of a JAAS entry that has become a separate setting.
     if !is_secret_key(key) && !key.starts_with("user_") {
         let mut hidden = secrets(value);
+        if urls::is_webhook(key, value) {
+            hidden.extend(urls::private_parts(value));
+        }
         hidden.extend(unknown::in_value(key, value, Trust::Ordinary));
         return hide_in_value(key, value, &merge(hidden));
     }
@@ -48,8 +55,25 @@ pub fn value<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
 /// What is known to be harmless of a [`value`], for a report that lists it unasked.
 pub fn only_harmless<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
     let mut hidden = unknown::in_value(key, value, Trust::Nothing);
+    hidden.extend(credentials(value));
     hidden.extend(urls::private_parts(value));
     hide_in_value(key, value, &merge(hidden))
+}
+
+/// `text` with stars for the credentials in its addresses.
+pub(super) fn without_credentials(text: &str) -> Cow<'_, str> {
+    star(text, &credentials(text))
+}
+
+/// A `part` of a value, such as one entry of a list, with stars for what it has of the value's credentials. A comma in a password
+/// makes Kafka split the address, and neither entry shows by itself that it has a secret.
+pub(crate) fn part_of_value(part: Slice<'_>) -> Cow<'_, str> {
+    let bounds = part.bounds();
+    let all = credentials(part.text().as_str());
+    let in_part = |secret: &Range<usize>| {
+        secret.start.max(bounds.start) - bounds.start..secret.end.min(bounds.end) - bounds.start
+    };
+    star(part.as_str(), &Vec::from_iter(touching(&all, bounds.clone()).iter().map(in_part)))
 }
 
 fn hide_in_value<'a>(key: &str, value: &'a str, hidden: &[Range<usize>]) -> Cow<'a, str> {
@@ -115,7 +139,7 @@ pub fn mask_lines(text: &str) -> Cow<'_, str> {
 /// A sentence with its secrets hidden. Here, `password: not set` is prose, and only text that cannot be prose
 /// counts as a secret.
 pub fn mask_message(text: &str) -> Cow<'_, str> {
-    let mut found = Vec::new();
+    let mut found = credentials(text);
     inside(text, 0, true, &mut found);
     // Advice leaves this for the user to fill in.
     found.retain(|range| text.get(range.clone()) != Some("<password>"));

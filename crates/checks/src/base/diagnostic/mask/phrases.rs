@@ -1,9 +1,7 @@
-//! Finds secrets anywhere in a line or a message: after a key, after an option, in a URL.
+//! Finds secrets anywhere in a line or a message: after a key or after an option.
 
 use std::ops::Range;
 
-use super::addresses::password_before;
-use super::harmless::is_ordinary;
 use knowledge::secret::{LONGEST_KEY, is_reference, is_secret_key};
 
 /// `|`, `>-`: syntax; the value is on the indented lines below.
@@ -17,7 +15,7 @@ pub(super) fn is_key_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-' | '\\')
 }
 
-/// Finds assignments, options and URLs anywhere in `text`, which is one line or a message.
+/// Finds assignments and options anywhere in `text`, which is one line or a message.
 pub(super) fn inside(text: &str, at: usize, prose: bool, out: &mut Vec<Range<usize>>) {
     let bytes = text.as_bytes();
     let byte = |i: usize| bytes.get(i).copied().unwrap_or(b' ');
@@ -55,15 +53,6 @@ pub(super) fn inside(text: &str, at: usize, prose: bool, out: &mut Vec<Range<usi
             }
             b'[' => bracket = Some(i),
             b']' => bracket = None,
-            b'@' => {
-                out.extend(password_before(text, i).map(|password| at + password.start..at + password.end))
-            }
-            b':' if byte(i + 1) == b'/' && byte(i + 2) == b'/' => {
-                let end = credentials(text, i + 3, at, out);
-                i = end;
-                floor = end;
-                continue;
-            }
             b'=' | b':' => {
                 let (key, quoted) = key_before(text, floor, i);
                 let next = byte(i + 1);
@@ -265,27 +254,4 @@ fn closing(inner: &str, open: &str) -> usize {
         from = i + 1;
     }
     inner.len()
-}
-
-/// `user:password@` or `token@` after `://`. Returns where to continue the search.
-fn credentials(text: &str, from: usize, at: usize, out: &mut Vec<Range<usize>>) -> usize {
-    const LONGEST_PASSWORD: usize = 128;
-    let rest = text.get(from..).unwrap_or("");
-    let is_end = |c: char| c.is_whitespace() || matches!(c, '"' | '\'' | ',' | '`');
-    let mut end = rest.find(|c: char| is_end(c) || c == '/').unwrap_or(rest.len());
-    // People also leave a slash in a password as it is.
-    if rest.get(..end).is_some_and(|start| start.contains(':')) {
-        let more = rest.get(end..).unwrap_or("").char_indices().take(LONGEST_PASSWORD);
-        let sign = more.take_while(|(_, c)| !is_end(*c) && *c != '?').filter(|(_, c)| *c == '@').last();
-        end += sign.map_or(0, |(at, _)| at + 1);
-    }
-    let authority = rest.get(..end).unwrap_or("");
-    if let Some((user, _)) = authority.rsplit_once('@')
-        && let Some(start) = user.find(':').map(|colon| colon + 1).or((!is_ordinary(user)).then_some(0))
-        && !is_reference(user.get(start..).unwrap_or(""))
-    {
-        out.push(at + from + start..at + from + user.len());
-        return from + user.len();
-    }
-    from
 }

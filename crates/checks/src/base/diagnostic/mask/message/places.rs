@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use super::words::{self, Pattern, QUOTES, Word, separator};
 use super::{forms, vocabulary};
 use crate::base::diagnostic::mask::harmless::{Trust, trust};
-use crate::base::diagnostic::mask::{HIDDEN, merge};
+use crate::base::diagnostic::mask::{HIDDEN, credentials, merge};
 use knowledge::secret::{is_reference, is_secret_key};
 
 /// The group of each is the secret. A message may be cut, so its end also closes a quote.
@@ -22,9 +22,6 @@ static SENTENCES: LazyLock<[Pattern; 2]> = LazyLock::new(|| {
         r"\[([0-9]{2,3}(?: [0-9]{1,3}){5,})",
     ];
     let of_logins = [
-        r"://[^ /:@]*:([^ ]*)@",
-        r"://[^ /:@]+:([^0-9 -][^@]{0,64})@",
-        r"://([^ /:@]+)@",
         r"(?i-u:authorization)[\\\x22']*[:=][ \[\\\x22']*(?i-u:basic|bearer|digest|token) ([^\x22'\]]+)",
         r"(?i-u:cookie)[\\\x22']*[:=][ \[\\\x22']*([^\x22'\]]+)",
         r"(?:Basic|Bearer) ([A-Za-z0-9._~+/=-]{16,})",
@@ -47,6 +44,7 @@ const ABOUT_PASSWORDS: &str = "a and are at authentication available be but call
 /// `message` with stars in these places.
 pub(super) fn hide(message: &str) -> String {
     let mut secrets = refused_values(message, Trust::Nothing);
+    secrets.extend(credentials(message));
     for found in SENTENCES.iter().flat_map(|pattern| pattern.find(message)) {
         if !found.as_str().ends_with("[end of file]") {
             secrets.push(found.range());
