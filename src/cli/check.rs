@@ -7,7 +7,9 @@ use terminal_size::{Height, Width, terminal_size_of};
 use super::args::{Check, Color, FormatName};
 use super::progress::Progress;
 use super::write::{self, Change};
-use super::{Failure, Outcome, add_ignore, file_ending, gate, note, read, review, saved_state, unmerged};
+use super::{
+    Failure, Outcome, add_ignore, file_ending, gate, note, overwrite, read, review, saved_state, unmerged,
+};
 use crate::config;
 use crate::fix::{
     self,
@@ -55,6 +57,8 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     drop(progress);
     let remarks = input.remarks(&files, &model, &report.sources)?;
     saved_state::require_use(&input, &model, &report)?;
+    let outputs = args.output.iter().map(|(_, file)| file).chain(&args.output_file);
+    overwrite::refuse_inputs(outputs, &input, &report, args.baseline.as_deref())?;
 
     let (mut fixed, mut notes, mut review) = (0, Vec::new(), None);
     if args.diff {

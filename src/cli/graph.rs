@@ -3,7 +3,7 @@
 use super::args::{Graph, GraphFormat, RuleArgs};
 use super::check::nothing_found;
 use super::write::{self, Change};
-use super::{Failure, Outcome, file_ending, note, print, read};
+use super::{Failure, Outcome, file_ending, note, overwrite, print, read};
 use crate::output::{picture, plain};
 use engine::settings::Detail;
 
@@ -20,6 +20,7 @@ pub(super) fn run(args: &Graph) -> Result<Outcome, Failure> {
         GraphFormat::Svg => picture::svg,
     };
     let Some(path) = &args.output_file else { return print(|out| draw(&report, out)) };
+    overwrite::refuse_inputs([path], &input, &report, None)?;
     let mut new = Vec::new();
     draw(&report, &mut new).map_err(|e| Failure(format!("cannot write the diagram: {e}")))?;
     write::files(&[Change { path, old: None, new: &new }])?;

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use super::args::{Explain, Reading, RuleArgs};
 use super::check::options;
+use super::long_log::{self, LongLog};
 use super::{Failure, Outcome, invocation, note, print, quick_check, read};
 use crate::input::Input;
 use crate::invocation::{Invocation, Purpose, typed_path};
@@ -21,9 +22,6 @@ use engine::settings::Detail;
 use reading::hash::HashSet;
 use reading::sort::Order as _;
 use reading::source::{Filtered, path};
-
-/// The rest of a longer log is not read, in bytes.
-const LONGEST_LOG: u64 = 64 << 20;
 
 /// So many errors in the files are listed below a log that shows none.
 const MOST_ERRORS: usize = 5;
@@ -52,20 +50,21 @@ impl Log {
     }
 }
 
-fn read_log(source: impl Read, name: &str, args: &Explain) -> Result<String, Failure> {
-    let mut bytes = Vec::new();
-    let read = source.take(LONGEST_LOG).read_to_end(&mut bytes);
-    let length = read.map_err(|e| Failure(format!("cannot read {name}: {e}")))?;
-    if bytes.starts_with(GZIP) {
+fn read_log(mut source: impl Read, name: &str, args: &Explain) -> Result<String, Failure> {
+    let failed = |e: io::Error| Failure(format!("cannot read {name}: {e}"));
+    let start = long_log::read_start(&mut source).map_err(failed)?;
+    if start.starts_with(GZIP) {
         return Err(compressed(name, args));
     }
-    if length as u64 == LONGEST_LOG {
+
+    let LongLog { text, skipped } = long_log::read_rest(start, source).map_err(failed)?;
+    if skipped > 0 {
         note(&plain(&format!(
-            "kraftlint: only the first {} MiB of {name} were read; use `tail` to pass the end of the log",
-            LONGEST_LOG >> 20
+            "kraftlint: {name} is long, so {} MiB in its middle were skipped; to check that part, pass it by itself",
+            skipped.div_ceil(1 << 20)
         )));
     }
-    Ok(output::log::decode(bytes))
+    Ok(text)
 }
 
 fn compressed(name: &str, args: &Explain) -> Failure {

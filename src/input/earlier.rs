@@ -10,7 +10,7 @@ use engine::settings;
 use reading::by_name;
 use reading::source::{
     DiskFiles, Elsewhere, Files, GitFiles, Kind, ReadError, commit_hash, is_unchanged, native, path,
-    unreadable_on, with_named_paths,
+    recording_in, unreadable_on, with_named_paths,
 };
 
 impl Input {
@@ -64,7 +64,7 @@ impl Input {
         }
         let allowed: Vec<&str> = self.allowed.iter().map(String::as_str).chain([copy]).collect();
         let (disk, excluded) = (DiskFiles::below(&allowed).counted(&self.reads), self.excluded.clone());
-        let disk = with_named_paths(disk, &[root.clone(), copy.to_owned()]);
+        let disk = with_named_paths(recording_in(disk, &self.opened), &[root.clone(), copy.to_owned()]);
         let files = Elsewhere::new(&disk, copy, root, &excluded);
         if let Some(folder) = inside(root, copy) {
             self.excluded.add_folder(&folder);

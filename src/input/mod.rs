@@ -37,8 +37,8 @@ use outside::{Searched, surveyor_for};
 use pasted::Texts;
 use reading::hash::HashSet;
 use reading::source::{
-    DiskFiles, Excluded, Files, GitFiles, Sources, Unreadable, Untracked, path, with_named_paths,
-    without_untracked,
+    DiskFiles, Excluded, Files, GitFiles, Opened, Sources, Unreadable, Untracked, path, recording_in,
+    with_named_paths, without_untracked,
 };
 use remarks::{Remarks, Since};
 
@@ -67,6 +67,8 @@ pub(crate) struct Input {
     pub(crate) known: Known,
     /// How many files were read so far.
     pub(crate) reads: Arc<AtomicUsize>,
+    /// Which files those were.
+    pub(crate) opened: Opened,
     /// Standard input, if it is read in place of a file.
     pub(crate) stdin: Option<Stdin>,
     /// The files that are read as several.
@@ -264,6 +266,7 @@ impl Input {
 
     fn only_disk(&self) -> DiskFiles {
         let disk = DiskFiles::below(&self.allowed).counted(&self.reads).excluding(&self.excluded);
+        let disk = recording_in(disk, &self.opened);
         without_untracked(with_named_paths(disk, &self.roots), self.untracked.clone())
     }
 }

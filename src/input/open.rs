@@ -11,7 +11,7 @@ use crate::failure::Failure;
 use crate::invocation::Invocation;
 use crate::paths;
 use engine::settings::Detail;
-use reading::source::{Nearest, ReadError, Untracked, fs, native, path};
+use reading::source::{Nearest, Opened, ReadError, Untracked, fs, native, path};
 
 /// What `kraftlint ROOT` would read, for an editor, which also shows the settings of the nodes.
 pub(crate) fn for_editor(root: &str, overrides: &Overrides) -> Result<Input, Failure> {
@@ -70,6 +70,7 @@ pub(crate) fn top(
         baseline_file,
         known: Known::default(),
         reads: Arc::default(),
+        opened: Opened::default(),
         stdin,
         texts: Texts::default(),
         excluded,

@@ -9,7 +9,7 @@ pub mod fixes;
 
 pub use checks::{diagnostic, nested, path_base, policy, report, rules, settings};
 pub use knowledge::{certificate, image, kafka, neighbour, script};
-pub use load::is_in_data_folder;
+pub use load::{is_in_data_folder, is_report};
 pub use model::{change, connections, effective, file_note, handling, homes, mention, started, subject};
 
 use cluster::Model;

@@ -59,6 +59,7 @@ mod saved_state;
 
 mod phases;
 
+pub use discover::reports::is_report;
 pub use options::{Local, Options};
 pub use phases::load;
 pub use test_data::is_in_data_folder;

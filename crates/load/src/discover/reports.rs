@@ -65,7 +65,8 @@ impl Files for WithoutReports<'_> {
     }
 }
 
-fn is_report(bytes: &[u8]) -> bool {
+/// Whether these are the contents of a baseline, or of a report that has findings or a summary.
+pub fn is_report(bytes: &[u8]) -> bool {
     // Only ASCII matters. That also removes a byte order mark, and the zeros of UTF-16.
     let head = bytes.iter().take(HEAD).filter(|byte| (1..128).contains(*byte)).map(|byte| char::from(*byte));
     if !matches!(head.clone().next(), Some('{' | '[' | '<')) {

@@ -111,6 +111,15 @@ pub fn has_commands(file: &str) -> bool {
         || is_yaml(name) && contains_any(file, &PIPELINES)
 }
 
+/// Is it a name that people give to a report, such as `findings.json` or `out`?
+pub fn may_be_report(file: &str) -> bool {
+    const EXTENSIONS: [&str; 10] = ["", "json", "sarif", "rdjson", "xml", "html", "svg", "md", "txt", "log"];
+    let stem = path::file_name(file).split('.').next().unwrap_or("");
+    is_among(extension(file), &EXTENSIONS)
+        && !has_commands(file)
+        && !is_among(stem, &["", "readme", "dockerfile", "containerfile"])
+}
+
 /// Does the name end in an extension that says nothing about the format?
 pub fn has_plain_extension(name: &str) -> bool {
     is_among(extension(name), &["conf", "cfg", "config", "cnf", "ini", "txt", "props", "prop"])

@@ -74,7 +74,9 @@ impl Files for DiskFiles {
             return Err(ReadError::NotRegular);
         }
         self.reads.fetch_add(1, Ordering::Relaxed);
-        read_whole(&path).inspect_err(|why| self.failures.add(name, why))
+        let bytes = read_whole(&path).inspect_err(|why| self.failures.add(name, why));
+        self.opened.add(path);
+        bytes
     }
 
     fn kind(&self, name: &str) -> Kind {

@@ -23,6 +23,7 @@ mod named_folders;
 mod names;
 pub mod native;
 mod nearest;
+mod opened;
 mod overlay;
 pub mod path;
 pub mod render;
@@ -56,8 +57,9 @@ pub use git::{
 pub use glob::{Glob, without_dot};
 pub use memory::MemoryFiles;
 pub use nearest::Nearest;
+pub use opened::Opened;
 pub use overlay::Overlay;
-pub use roots::{DiskFiles, unreadable_on, with_named_paths, without_untracked};
+pub use roots::{DiskFiles, recording_in, unreadable_on, with_named_paths, without_untracked};
 pub use size::has_more_entries;
 pub use state_folder::StateFolder;
 pub use tracked::may_be_tracked;

@@ -9,6 +9,7 @@ use super::failures::{Failures, Unreadable};
 use super::files_by_name::FilesByName;
 use super::fs::{self, FileType};
 use super::names::local;
+use super::opened::Opened;
 use super::tracked::Tracked;
 use super::untracked::Untracked;
 use super::walk::Listing;
@@ -35,6 +36,7 @@ pub struct DiskFiles {
     pub(super) ignored_roots: OnceLock<Vec<ignore::IgnoredRoot>>,
     /// The number of files read.
     pub(super) reads: Arc<AtomicUsize>,
+    pub(super) opened: Opened,
     /// What discovery skips.
     pub(super) excluded: Excluded,
     /// What counts as missing, if only the files of the next commit are wanted.
@@ -45,6 +47,11 @@ pub struct DiskFiles {
 /// The files and folders that could not be read so far.
 pub fn unreadable_on(disk: &DiskFiles) -> Unreadable {
     disk.failures.all()
+}
+
+/// The `disk`, which adds each file that it reads to `opened`.
+pub fn recording_in(disk: DiskFiles, opened: &Opened) -> DiskFiles {
+    DiskFiles { opened: opened.clone(), ..disk }
 }
 
 /// The `disk` as it would be if the `untracked` files were not there.
@@ -79,6 +86,7 @@ impl DiskFiles {
             named: paths.iter().map(|name| name.as_ref().to_owned()).collect(),
             ignored_roots: OnceLock::new(),
             reads: Arc::default(),
+            opened: Opened::default(),
             excluded: Excluded::default(),
             untracked: None,
             failures: Failures::default(),

@@ -3,13 +3,16 @@
 mod closing;
 mod commands;
 mod completions;
+mod credentials;
 mod exit_codes;
 mod explain;
 mod first_steps;
 mod fixing;
+mod long_logs;
 mod many_fixes;
 mod named_folders;
 mod output;
+mod overwriting;
 mod packages;
 mod paths;
 mod selection;
@@ -27,10 +30,18 @@ use crate::harness::support::run::{self, Ran};
 use crate::harness::support::{Test, trial};
 use libtest_mimic::Trial;
 
+/// A single node without errors or warnings.
+const SERVER: &str = "process.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@elm:9093\n\
+    controller.listener.names=CONTROLLER\nlisteners=PLAINTEXT://elm:9092,CONTROLLER://elm:9093\n\
+    log.dirs=/var/lib/kafka\noffsets.topic.replication.factor=1\n";
+
 pub(super) fn trials() -> Vec<Trial> {
     let tests = [
         exit_codes::TESTS,
         output::TESTS,
+        overwriting::TESTS,
+        credentials::TESTS,
+        long_logs::TESTS,
         selection::TESTS,
         fixing::TESTS,
         many_fixes::TESTS,

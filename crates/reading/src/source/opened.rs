@@ -1,0 +1,21 @@
+//! The files that a run has read from the disk, so that it does not write its report over one of them.
+
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use crate::hash::HashSet;
+
+/// The paths of the files that were read. Clones share them, because a run may use several [`super::DiskFiles`].
+#[derive(Debug, Default, Clone)]
+pub struct Opened(Arc<Mutex<HashSet<PathBuf>>>);
+
+impl Opened {
+    pub(super) fn add(&self, path: PathBuf) {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).insert(path);
+    }
+
+    /// The paths so far, in no particular order.
+    pub fn paths(&self) -> Vec<PathBuf> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).iter().cloned().collect()
+    }
+}

@@ -1,0 +1,97 @@
+//! Keeps `-o` and `--output` from overwriting a file that the run has read.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use same_file::is_same_file;
+
+use super::Failure;
+use crate::input::Input;
+use engine::nested;
+use engine::report::Report;
+use engine::rules::log::without_colours;
+use reading::by_name;
+use reading::source::native;
+
+/// How the outputs start that [`engine::is_report`] does not know, because they quote nothing from the files.
+const OTHER_OUTPUTS: [&str; 3] = [
+    "```mermaid\n---\ntitle: \"",
+    "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"picture\"",
+    "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<checkstyle ",
+];
+
+/// Fails if one of the `outputs` is an input of the run, under any name. `baseline` is the file of `--baseline`.
+///
+/// Call this after the check, which finds the inputs, and before anything is written.
+pub(super) fn refuse_inputs<'o>(
+    outputs: impl IntoIterator<Item = &'o String>,
+    input: &Input,
+    report: &Report,
+    baseline: Option<&str>,
+) -> Result<(), Failure> {
+    for output in outputs {
+        // A pipe or a device loses nothing, and opening it may block.
+        if !Path::new(output).is_file() {
+            continue;
+        }
+        let is_among = |files: Vec<PathBuf>| {
+            files.iter().any(|file| file.is_file() && is_same_file(file, output).unwrap_or(false))
+        };
+        if is_among(named_files(input, baseline))
+            || is_among(found_files(input, report)) && !is_earlier_output(output)
+        {
+            return Err(Failure(format!(
+                "cannot write {output}: it is an input of this run; choose another file for the output"
+            )));
+        }
+    }
+    Ok(())
+}
+
+/// The files that the run has found and read. The searches for scripts, guides and connectors also open earlier reports, so a
+/// file with the name of a report only counts if the run has used it.
+fn found_files(input: &Input, report: &Report) -> Vec<PathBuf> {
+    let mut files = input.opened.paths();
+    files.retain(|file| !by_name::may_be_report(&native::from_system(file)));
+
+    let earlier = input.known.before.as_ref().map(|before| &before.report.sources);
+    for sources in earlier.into_iter().chain([&report.sources]) {
+        files.extend(sources.ids().map(|file| PathBuf::from(sources.name(file))));
+    }
+    files
+}
+
+/// The inputs that the command line or the settings name: paths, settings files, baselines and saved state.
+fn named_files(input: &Input, baseline: Option<&str>) -> Vec<PathBuf> {
+    let mut names = Vec::from_iter(input.allowed.iter().map(String::as_str));
+    names.extend(input.stdin.as_ref().map(|stdin| stdin.name.as_str()));
+    for settings in nested::all(&input.settings) {
+        names.extend(settings.file.as_ref().map(|file| file.name.as_str()));
+        names.extend(nested::surroundings(settings).extended.iter().map(|base| base.file.name.as_str()));
+    }
+
+    names.extend(baseline.into_iter().chain(input.baseline_file.as_deref()));
+    let folders = nested::folders(&input.settings).values();
+    names.extend(folders.iter().filter_map(|folder| folder.baseline_file.as_deref()));
+    for state in &input.settings.states {
+        names.extend(state.files.iter().map(|(name, _)| name.as_str()));
+    }
+    names.into_iter().map(PathBuf::from).collect()
+}
+
+/// Whether kraftlint wrote the file at `path`. Several formats are empty, or an empty list, if there are no findings.
+fn is_earlier_output(path: &str) -> bool {
+    let Ok(bytes) = fs::read(path) else { return false };
+    let text = String::from_utf8_lossy(&bytes);
+    let text = without_colours(&text);
+    matches!(text.trim(), "" | "[]")
+        || engine::is_report(text.as_bytes())
+        || OTHER_OUTPUTS.iter().any(|start| text.starts_with(start))
+        || is_statistics(&text)
+}
+
+/// Whether `text` starts like `3  error  KL101`.
+fn is_statistics(text: &str) -> bool {
+    let words = Vec::from_iter(text.split_whitespace().take(3));
+    matches!(words.as_slice(), [count, _, rule] if count.parse::<usize>().is_ok() && rule.starts_with("KL"))
+}
