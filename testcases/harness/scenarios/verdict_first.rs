@@ -11,8 +11,9 @@ use reading::source::MemoryFiles;
 use crate::harness::support::{Complaints, Test, case, run, trial};
 
 pub(super) fn trials() -> Vec<Trial> {
-    let tests: [(&str, Test); 8] = [
+    let tests: [(&str, Test); 9] = [
         ("whether it forms", whether_it_forms),
+        ("two voters with one id may leave no cluster", shared_id),
         ("a broken cluster survives nothing", broken),
         ("an ignored finding still counts", ignored),
         ("a replaced value leaves it open", replaced),
@@ -65,6 +66,19 @@ fn shown(report: &Report) -> String {
 }
 
 const OTHER_ID: &str = "8vXq1nJpTgKc5dZrWm0bYQ";
+
+/// If the wrong one of two voters with one id is elected, no broker joins. Two brokers only keep each other out.
+fn shared_id(c: &mut Complaints) {
+    let formation = |node, id| {
+        let report = lint(&compose(&[(node, "KAFKA_NODE_ID", id)]));
+        report.clusters.iter().find_map(|cluster| cluster.formation.clone()).unwrap()
+    };
+    let (voters, brokers) = (formation("c3", "101"), formation("b3", "1"));
+
+    c.has(&voters.summary, &["may fail to form"]);
+    c.has(&brokers.summary, &["will only partly start"]);
+    c.equal("forms", &(Forms::NotFully, Forms::NotFully), &(voters.forms, brokers.forms));
+}
 
 fn whether_it_forms(c: &mut Complaints) {
     let bad = |node| (node, "KAFKA_NUM_IO_THREADS", "many");

@@ -102,6 +102,8 @@ pub enum Fate {
     NodesDoNotJoin,
     /// Some nodes stay out.
     Partly,
+    /// Some nodes certainly stay out, and the election decides whether the others form a cluster.
+    PartlyAtBest,
     /// It is not certain to form, and certain to be of no use.
     UnusableIfItForms,
     /// All nodes join, but writes or consumer groups fail.
@@ -144,7 +146,9 @@ impl Fate {
     pub(crate) fn verdict(self) -> ClusterVerdict {
         match self {
             Fate::Fails | Fate::StaysAlone => ClusterVerdict::Fails,
-            Fate::NodesDoNotStart | Fate::NodesDoNotJoin | Fate::Partly => ClusterVerdict::Partly,
+            Fate::NodesDoNotStart | Fate::NodesDoNotJoin | Fate::Partly | Fate::PartlyAtBest => {
+                ClusterVerdict::Partly
+            }
             Fate::UnusableIfItForms | Fate::Unusable => ClusterVerdict::Unusable,
             Fate::MayStayAlone | Fate::MayFail | Fate::MayBeUnusable | Fate::NeedsImage => {
                 ClusterVerdict::AtRisk
@@ -184,7 +188,7 @@ impl Forecast {
             Fate::Partly => "will only partly start".to_owned(),
             Fate::UnusableIfItForms => format!("will not be usable, even if it {forms}"),
             Fate::Unusable => "should start, but will not be usable".to_owned(),
-            Fate::MayFail => format!("may fail to {form}"),
+            Fate::PartlyAtBest | Fate::MayFail => format!("may fail to {form}"),
             Fate::MayBeUnusable => "should start, but may not be usable".to_owned(),
             Fate::Unknown => format!("will {form}"),
             Fate::ZooKeeper => "uses ZooKeeper, so only its broker settings were checked".to_owned(),

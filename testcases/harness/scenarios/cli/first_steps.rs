@@ -40,7 +40,7 @@ fn summary(c: &mut Complaints) {
     let ran = run::run(&copy("summary-of-two", "examples/ansible"), &["--format", "concise"]);
     let expected = "1 error -- 8 files, 2 clusters, 6 nodes: inventories/production, \
                     inventories/staging\n\
-                    inventories/production (3 nodes, Kafka 4.1.0) will only partly start: only one of kafka2 and kafka3 can join, \
+                    inventories/production (3 nodes, Kafka 4.1.0) may fail to form a cluster: only one of kafka2 and kafka3 can join, \
                     and the clash may crash other nodes.\n\
                     inventories/staging (3 nodes, Kafka 4.1.0) should form a cluster.\n";
     c.equal("summary", &expected, &ran.err.as_str());

@@ -4,6 +4,7 @@ use super::roster::Roster;
 use super::start;
 use super::wiring::State;
 use crate::base::lookups::calls::{Call, Side};
+use crate::base::lookups::founders::is_founder;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use crate::rules::identity::cluster_ids::{as_stored, comparable, effective};
@@ -137,6 +138,13 @@ impl<'m> Fault<'m> {
     /// Is it about the start of the nodes or about their quorum?
     pub(super) fn is_about_joining(&self) -> bool {
         !matches!(self.impact, Impact::Unusable(_) | Impact::NoImage)
+    }
+
+    /// Returns `true` if two voters with one id both start. The wrong one can then win the election, and no broker joins.
+    pub(super) fn has_twin_voters(&self, roster: &Roster<'_>, refused: &HashSet<NodeRef>) -> bool {
+        let Impact::Clash { rivals, is_race: false } = &self.impact else { return false };
+        let may_vote = |node: &Node| node.is_controller() && is_founder(roster.cx.model, node) != Some(false);
+        rivals.iter().filter(|node| may_vote(node) && !refused.contains(&node.at)).count() > 1
     }
 
     /// Does it make the cluster unusable even without the nodes that stay `out`?

@@ -151,7 +151,9 @@ fn newer_releases(roster: &Roster<'_>) -> Vec<NewerRelease> {
 fn condition_of_failure(fate: Fate, faults: &[Fault<'_>]) -> Vec<&'static str> {
     let errors = faults.iter().filter(|fault| fault.is_certain && fault.is_about_joining());
     match *distinct(errors.map(|fault| fault.finding.condition)) {
-        [Some(condition)] if matches!(fate, Fate::Fails | Fate::Partly) => vec![condition],
+        [Some(condition)] if matches!(fate, Fate::Fails | Fate::Partly | Fate::PartlyAtBest) => {
+            vec![condition]
+        }
         _ => Vec::new(),
     }
 }
@@ -264,6 +266,8 @@ fn whoever_leads(
     let refused = fault::refused(faults, roster);
     let are_refused = out.iter().all(|node| refused.contains(&node.at));
     let may_crash = faults.iter().any(|fault| fault.is_certain && fault.impact.may_crash_voters());
+    let twin_may_lead =
+        faults.iter().any(|fault| fault.is_certain && fault.has_twin_voters(roster, &refused));
     let verb = if are_refused { "start" } else { "join" };
     let (mut why, crash) = match rival_brokers(faults, out) {
         Some(rivals) => {
@@ -282,7 +286,10 @@ fn whoever_leads(
         why += &format!("; {lead} {}", in_use.describe(roster));
     }
     Some(match worst.ending {
-        Ending::Fails(_) => (Fate::Partly, Reason::Outcome(format!("{why}; worse, {}", worst.describe()))),
+        Ending::Fails(_) => {
+            (Fate::PartlyAtBest, Reason::Outcome(format!("{why}; worse, {}", worst.describe())))
+        }
+        _ if out.len() < roster.nodes.len() && twin_may_lead => (Fate::PartlyAtBest, Reason::Outcome(why)),
         _ if out.len() < roster.nodes.len() => (Fate::Partly, Reason::Outcome(why)),
         _ if are_refused => (Fate::NodesDoNotStart, Reason::Brief(why)),
         _ => (Fate::NodesDoNotJoin, Reason::Brief(why)),
