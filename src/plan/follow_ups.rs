@@ -2,6 +2,7 @@
 
 use engine::diagnostic::{Code, Diagnostic, Severity};
 use engine::rules::join_names;
+use engine::rules::rollout::is_topic_edit;
 use reading::sort::distinct;
 
 /// Does its help come after the roll-out? A setting without effect does no harm meanwhile. A login does:
@@ -9,11 +10,20 @@ use reading::sort::distinct;
 pub(super) fn can_wait(finding: &Diagnostic) -> bool {
     let is_plain_setting =
         |key: &String| key.contains('.') && !key.contains("sasl.") && !key.contains("listener");
-    finding.code == Code::KL965 && finding.keys.first().is_some_and(is_plain_setting)
+    is_topic_edit(finding)
+        || finding.code == Code::KL965 && finding.keys.first().is_some_and(is_plain_setting)
 }
 
-/// The step for all such findings.
-pub(super) fn last_step(findings: &[&Diagnostic]) -> Option<String> {
+/// The steps for all findings that can wait: first the settings of the brokers, then the existing topics.
+pub(super) fn last_steps(findings: &[&Diagnostic]) -> Vec<String> {
+    let (topics, others): (Vec<&Diagnostic>, Vec<&Diagnostic>) =
+        findings.iter().partition(|finding| is_topic_edit(finding));
+    let mut steps = Vec::from_iter(step_for_settings(&others));
+    steps.extend(distinct(topics.iter().map(|finding| finding.help.to_string())));
+    steps
+}
+
+fn step_for_settings(findings: &[&Diagnostic]) -> Option<String> {
     let waiting = findings.iter().filter(|finding| finding.severity > Severity::Info && can_wait(finding));
     let keys = distinct(waiting.filter_map(|finding| finding.keys.first().cloned()));
     if keys.is_empty() {

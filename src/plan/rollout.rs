@@ -114,7 +114,7 @@ impl Planner<'_> {
         let mut rollout = without_steps(Verdict::ManualSteps, notes::on_moved_quorum(self.nodes));
         rollout.are_files_right = true;
         rollout.instructions = self.instructions().compare_directories(self.cluster);
-        rollout.instructions.extend(follow_ups::last_step(&self.findings.reported));
+        rollout.instructions.extend(follow_ups::last_steps(&self.findings.reported));
         if self.has_repair() {
             rollout.notes.push("Also follow the instructions for KL975.".to_owned());
         }
@@ -169,7 +169,7 @@ impl Planner<'_> {
             self.cluster.step(Action::Scale, |node| node.after.is_some_and(|new| scaled.contains(&new.at))),
         );
         if steps.is_empty() && self.nodes.differences.is_empty() {
-            return without_steps(Verdict::Nothing, Vec::new());
+            return self.without_changed_nodes();
         }
 
         let outages = self.cluster.outages(&steps, self.nodes.is_count_exact);
@@ -195,6 +195,13 @@ impl Planner<'_> {
             rollout.notes.push("First make sure that no client is locked out: see KL972.".to_owned());
         }
         rollout
+    }
+
+    /// The rollout if all nodes get the same configuration as before. Existing topics may still need a command.
+    fn without_changed_nodes(&self) -> Rollout {
+        let instructions = follow_ups::last_steps(&self.findings.reported);
+        let verdict = if instructions.is_empty() { Verdict::Nothing } else { Verdict::NoRestart };
+        Rollout { instructions, ..without_steps(verdict, Vec::new()) }
     }
 
     /// The step at which the change takes the majority away. What any restart of this cluster does is only
@@ -239,7 +246,7 @@ impl Planner<'_> {
         }
         rollout.data_loss = notes::on_temporary_data(self.cluster, &self.order, steps);
         rollout.instructions = self.instructions().of(self.cluster, steps);
-        rollout.instructions.extend(follow_ups::last_step(&self.findings.reported));
+        rollout.instructions.extend(follow_ups::last_steps(&self.findings.reported));
         rollout
     }
 

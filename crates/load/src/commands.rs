@@ -16,7 +16,7 @@ const SIGNS: [&[&str]; 5] = [
     &["chgrp", "chmod", "chown", "install -d", "install -o", "mkdir -m", "setfacl"],
     &["/etc/hosts", "cloudflared", "port-forward", "socat", "ssh "],
     &["compose ", "docker cp", "docker run", "docker service", "network connect", "podman", "stack deploy"],
-    &["add-controller", "keytool", "source ", "xargs"],
+    &["add-controller", "kafka-configs", "kafka-topics", "keytool", "source ", "xargs"],
 ];
 const SIGNS_FOR_PODS: [&str; 4] = ["helm ", "kubectl", "kustomize ", "oc "];
 

@@ -32,6 +32,7 @@ mod start_variables;
 mod summaries;
 mod supply;
 mod swarm_stacks;
+mod topic_edits;
 mod unfollowed_commands;
 mod unread_deployments;
 mod variable_loops;
@@ -57,6 +58,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     trials.extend(sample::of(safety_nets::trials()));
     trials.extend(sample::of(swarm_stacks::trials()));
     trials.extend(added_nodes::trials());
+    trials.extend(topic_edits::trials());
     trials.extend(fail_on::trials());
     trials.extend(data_locations::trials());
     trials.extend(ephemeral_data::trials());

@@ -34,6 +34,7 @@ pub use crate::run::passed_secrets::{hide_passed_secrets, hide_secret_variables,
 pub mod rollout {
     pub use super::changes::erases_data::restart::has_data_at_stake;
     pub use super::changes::fault_repaired::is_harmless_repair;
+    pub use super::changes::no_effect::created_topics::is_topic_edit;
     pub use super::changes::rollout::Outage;
     pub use crate::base::changes::order::Order;
     pub use crate::base::changes::transition::{Action, Step, Transition};

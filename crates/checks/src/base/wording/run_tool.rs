@@ -69,6 +69,7 @@ fn with_tools(tools: &Tools, task: &Task) -> String {
         Task::SetPartitions(count) => {
             ask_broker(tools, "topics", &format!("--alter --topic TOPIC --partitions {count}"))
         }
+        Task::SetReplicas(1) => reassign(tools, "with 1 replica for each partition"),
         Task::SetReplicas(count) => reassign(tools, &format!("with {count} replicas for each partition")),
         Task::Reassign { plan } => reassign(tools, plan),
         Task::GrantRights { user } => {

@@ -22,7 +22,7 @@ pub(crate) mod kept_volumes;
 mod listener_changed;
 mod metadata_log_moved;
 mod new_directory;
-mod no_effect;
+pub(super) mod no_effect;
 mod node_id_changed;
 mod own_disk;
 pub(super) mod quorum;

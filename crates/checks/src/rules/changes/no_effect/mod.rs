@@ -1,9 +1,11 @@
 //! KL965: a value that Kafka only reads when it creates the cluster or a topic, or that
 //! the cluster overrides.
 
+pub(crate) mod created_topics;
 mod dynamic;
 mod saved;
 mod scram;
+mod topic_commands;
 
 use super::advice::tools_after;
 use super::together::{Found, once_per_value};
@@ -59,6 +61,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     scram::check(cx, out);
     dynamic::check(cx, out);
     saved::check(cx, out);
+    created_topics::check(cx, out);
     for default in &TOPIC_DEFAULTS {
         out.extend(once_per_value(cx.brokers_with_data(), |pair| topic_default(cx, pair, default)));
     }

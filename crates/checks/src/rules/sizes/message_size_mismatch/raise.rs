@@ -5,6 +5,9 @@ use crate::base::lookups::size_limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, ha
 use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{Accepted, Cap, Holder, UNKNOWN};
 
+const ALTER_EXISTING_TOPIC: &str = "If the topic already exists, editing its `kafka-topics --create` command is not \
+    enough: also use `kafka-configs --alter`.";
+
 /// The alternative to a lower limit of the producer. `None` if such messages fit no request or segment.
 pub(super) fn instead(cx: &Context<'_>, all: &Accepted<'_>, cap: Cap<'_>, bytes: i64) -> Option<Advice> {
     if !all.brokers.iter().all(|(node, _)| has_room_for(node, bytes)) {
@@ -21,10 +24,12 @@ pub(super) fn instead(cx: &Context<'_>, all: &Accepted<'_>, cap: Cap<'_>, bytes:
             let task = Task::SetTopic { key: MAX_MESSAGE_BYTES, value: bytes.to_string() };
             Some(Tools::of(cx, node).run_after("Or, for each topic that the producer writes to,", task))
         }
-        Holder::Topic(_) => Some(
-            format!("Or set {MAX_MESSAGE_BYTES} to {bytes} on each topic that the producer writes to.")
-                .into(),
-        ),
+        Holder::Topic(name) => {
+            let raise =
+                format!("Or set {MAX_MESSAGE_BYTES} to {bytes} on each topic that the producer writes to.");
+            let has_resource = cx.model.topic_resources.iter().any(|topic| topic.name.as_str() == name);
+            Some(if has_resource { raise.into() } else { Advice::from(raise).then(ALTER_EXISTING_TOPIC) })
+        }
         Holder::TopicFile => {
             Some(format!("Or set {MAX_MESSAGE_BYTES} to {bytes} in the topic's file, and apply it.").into())
         }

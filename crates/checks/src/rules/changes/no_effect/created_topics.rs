@@ -1,0 +1,222 @@
+//! An edited option of a `kafka-topics --create` command, which does not change a topic that already exists.
+//!
+//! The help text of these findings makes sense on its own, because the plan also prints it as a step.
+
+use std::collections::BTreeMap;
+
+use super::topic_commands::{Creation, TopicCommands};
+use crate::base::changes::view::has_partitions;
+use crate::base::diagnostic::Diagnostic;
+use crate::base::english::join_all;
+use crate::base::platform::one_node::is_new_in_each_run;
+use crate::base::prelude::*;
+use crate::base::wording::command::{argument, settings_argument};
+use crate::rules::changes::advice::tools_after;
+use knowledge::kafka::data_keys::{Stake, stake};
+use model::Topic;
+
+const CONFIG: &str = "--config";
+const PARTITIONS: &str = "--partitions";
+const REPLICAS: &str = "--replication-factor";
+const ADD_CONFIG: &str = "--add-config";
+const DELETE_CONFIG: &str = "--delete-config";
+
+const IF_IT_EXISTS: &str = "If it already exists,";
+const MAY_DELETE: &str = "With the new settings, Kafka may permanently delete its older messages, so first check that \
+    you do not need them.";
+
+/// Returns `true` if the finding is about an edited `kafka-topics --create` command.
+pub fn is_topic_edit(finding: &Diagnostic) -> bool {
+    let is_option = |key: &String| [CONFIG, PARTITIONS, REPLICAS].contains(&key.as_str());
+    finding.code == Code::KL965 && finding.keys.first().is_some_and(is_option)
+}
+
+pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
+    let Some(broker) = cx.pairs().find(|pair| has_partitions(pair.old)) else { return };
+    if cx.old_cluster.topics.is_empty() || is_new_in_each_run(cx.model, broker.new) {
+        return;
+    }
+
+    let mut earlier = Creation::all(&cx.before.model, &cx.before.report.sources, cx.old_cluster);
+    let mut later = Creation::all(cx.model, cx.sources, cx.cluster);
+    if earlier == later {
+        return;
+    }
+
+    let (before, after) = (TopicCommands::of(&cx.before.model), TopicCommands::of(cx.model));
+    earlier.retain(|old| before.creates(old.topic));
+    later.retain(|new| after.creates(new.topic));
+
+    let tools = tools_after(cx, broker.new);
+    for (old, new) in Creation::edited(&earlier, &later) {
+        if after.recreates(new.topic) {
+            continue;
+        }
+        let shows_all = before.shows_all_options(old.topic) && after.shows_all_options(new.topic);
+        let edit =
+            TopicEdit { cx, old: old.topic, new: new.topic, shows_all, commands: &after, tools: &tools };
+        out.extend(edit.partitions());
+        out.extend(edit.replicas());
+        out.extend(edit.configs());
+    }
+}
+
+/// The command that creates one topic, in both revisions.
+struct TopicEdit<'e, 'm> {
+    cx: &'e OneChange<'m>,
+    old: &'m Topic,
+    new: &'m Topic,
+    /// Whether an option that is missing from one of the commands is certainly not passed.
+    shows_all: bool,
+    /// The commands of the later revision.
+    commands: &'e TopicCommands<'m>,
+    tools: &'e Tools,
+}
+
+impl TopicEdit<'_, '_> {
+    fn partitions(&self) -> Option<Finding> {
+        let (was, is) = self.changed_number(|topic| topic.partitions.as_ref(), "num.partitions")?;
+        let change = format!("changes the number of partitions from {was} to {is}");
+        let finding = self.finding(PARTITIONS, self.new.partitions.as_ref(), &change);
+        if is < was {
+            return Some(finding.advise(
+                "Kafka cannot remove partitions. If the topic already exists and needs fewer, create one with another \
+                 name, and move its messages and clients there.",
+            ));
+        }
+        if self.commands.alters(self.new, PARTITIONS, &is.to_string()) {
+            return None;
+        }
+
+        let alter = Task::command("topics", format!("--alter --topic {} {PARTITIONS} {is}", self.name()));
+        let warning = "Adding partitions cannot be undone, and sends existing keys to other partitions.";
+        Some(finding.advise(warning).advise(self.tools.run_after(IF_IT_EXISTS, alter)))
+    }
+
+    fn replicas(&self) -> Option<Finding> {
+        let (was, is) =
+            self.changed_number(|topic| topic.replication.as_ref(), "default.replication.factor")?;
+        let change = format!("changes the replication factor from {was} to {is}");
+        let reassign = self.tools.run_after(IF_IT_EXISTS, Task::SetReplicas(is));
+        Some(self.finding(REPLICAS, self.new.replication.as_ref(), &change).advise(reassign))
+    }
+
+    /// The old and the new value of an option, if they differ. A command without the option gets the cluster's `default_key`.
+    fn changed_number(&self, option: fn(&Topic) -> Option<&Text>, default_key: &str) -> Option<(i64, i64)> {
+        let (old, new) = (option(self.old), option(self.new));
+        if old.is_none() && new.is_none() {
+            return None;
+        }
+
+        let number = |written: Option<&Text>, nodes: Vec<&Node>| -> Option<i64> {
+            if let Some(written) = written {
+                return written.number();
+            }
+            let defaults = distinct(nodes.iter().map(|node| node.lookup(default_key).known()));
+            let [Some(default)] = *defaults else { return None };
+            default.trim().parse().ok().filter(|_| self.shows_all)
+        };
+        let (was, is) = (number(old, self.cx.earlier().collect())?, number(new, self.cx.later().collect())?);
+        (was != is && was > 0 && is > 0).then_some((was, is))
+    }
+
+    /// All settings change with one command, because a topic that only has some of them may delete messages.
+    fn configs(&self) -> Option<Finding> {
+        let (old, new) = (configs(self.old), configs(self.new));
+        let mut edits = Vec::new();
+        for key in distinct(old.keys().chain(new.keys())) {
+            edits.push(ConfigEdit { key, old: old.get(key).copied(), new: new.get(key).copied() });
+        }
+        edits.retain(|edit| edit.is_certain(self.shows_all));
+        edits.retain(|edit| !self.commands.alters(self.new, edit.option(), &edit.entry()));
+
+        let changes = join_all(&Vec::from_iter(edits.iter().map(ConfigEdit::describe)));
+        let mut finding = self.finding(CONFIG, edits.first()?.new, &changes);
+        if edits.iter().any(ConfigEdit::may_delete_messages) {
+            finding = finding.advise(MAY_DELETE);
+        }
+
+        let mut arguments = format!("--alter --entity-type topics --entity-name {}", self.name());
+        for (option, blank) in [(ADD_CONFIG, "KEY=VALUE"), (DELETE_CONFIG, "KEY")] {
+            let entries =
+                Vec::from_iter(edits.iter().filter(|edit| edit.option() == option).map(ConfigEdit::entry));
+            if !entries.is_empty() {
+                arguments += &format!(" {option} {}", settings_argument(&entries.join(","), blank));
+            }
+        }
+        Some(finding.advise(self.tools.run_after(IF_IT_EXISTS, Task::command("configs", arguments))))
+    }
+
+    fn finding(&self, option: &'static str, value: Option<&Text>, change: &str) -> Finding {
+        let name = self.new.name.as_str();
+        let topic = if self.name() == name { format!("the topic {name}") } else { "its topic".to_owned() };
+        let message =
+            format!("the command that creates {topic} {change}, but an existing topic is not changed");
+        Finding::new(Code::KL965, value.map_or(self.new.span, Text::place), message)
+            .label("only applies to a new topic")
+            .severity(Severity::Info)
+            .help(format!("The edited command only applies {option} when it creates {topic}."))
+            .key(option)
+            .topic(&self.new.name)
+    }
+
+    /// The topic's name as a word of a command.
+    fn name(&self) -> String {
+        argument(self.new.name.as_str(), "TOPIC").into_owned()
+    }
+}
+
+/// The topic's `--config` options by key. If a key is repeated, the last value applies.
+fn configs(topic: &Topic) -> BTreeMap<&str, &Text> {
+    topic.configs.iter().map(|(key, value)| (key.as_str(), value)).collect()
+}
+
+/// One `--config` key, with its value in each command that has it.
+struct ConfigEdit<'m> {
+    key: &'m str,
+    old: Option<&'m Text>,
+    new: Option<&'m Text>,
+}
+
+impl ConfigEdit<'_> {
+    /// Returns `true` if the value provably changes. A missing key only counts if both commands show all their options.
+    fn is_certain(&self, shows_all: bool) -> bool {
+        let (was, is) = (self.old.map(Text::as_str), self.new.map(Text::as_str));
+        let is_unknown = [Some(self.key), was, is].into_iter().flatten().any(|text| text.contains(HOLE));
+        was != is && !is_unknown && (shows_all || was.is_some() && is.is_some())
+    }
+
+    fn describe(&self) -> String {
+        match (self.old, self.new) {
+            (Some(was), Some(is)) => format!("changes {} from {was} to {is}", self.key),
+            (None, Some(is)) => format!("sets {} to {is}", self.key),
+            (_, None) => format!("no longer sets {}", self.key),
+        }
+    }
+
+    /// The option of `kafka-configs` that makes this edit.
+    fn option(&self) -> &'static str {
+        if self.new.is_some() { ADD_CONFIG } else { DELETE_CONFIG }
+    }
+
+    /// The entry in the comma-separated value of that option. A value with commas needs brackets.
+    fn entry(&self) -> String {
+        match self.new {
+            Some(list) if list.as_str().contains(',') => format!("{}=[{list}]", self.key),
+            Some(value) => format!("{}={value}", self.key),
+            None => self.key.to_owned(),
+        }
+    }
+
+    /// Returns `true` for any change to the retention or the cleanup policy, unless it provably raises a limit.
+    fn may_delete_messages(&self) -> bool {
+        const NO_LIMIT: i64 = -1;
+        let keeps_more =
+            match (self.old.and_then(Text::number::<i64>), self.new.and_then(Text::number::<i64>)) {
+                (_, Some(NO_LIMIT)) => true,
+                (Some(was), Some(is)) => (0..is).contains(&was),
+                _ => false,
+            };
+        stake(self.key) == Some(Stake::Retention) && !keeps_more
+    }
+}
