@@ -21,6 +21,9 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("procedures::a longer voter list may be ignored", listed_voters),
         trial("procedures::brokers in other files get new voters first", brokers_elsewhere),
         trial("procedures::a new broker gets partitions", new_broker),
+        trial("procedures::the waits use a listener that both revisions have", waits),
+        trial("procedures::no plan restarts a node next to a lone voter", lone_voter),
+        trial("procedures::a large message fits after the plan's --alter", altered_topic),
     ]
 }
 
@@ -134,6 +137,7 @@ fn new_controller(c: &mut Complaints) {
     let lines = plan(DYNAMIC);
     check_order(c, &lines, &["format --no-initial-controllers", "Start ", "--replication", "add-controller"]);
     c.lacks(&lines, &["format the storage", "reassign"]);
+    c.has(&lines, &["first read its meta.properties"]);
     check_followed(c, &lines, &recorded::cases("changes"), &["controller-added-and-removed"]);
 
     c.lacks(&plan(&format!("{DYNAMIC}\ncontroller.quorum.auto.join.enable=true")), &["add-controller"]);
@@ -176,6 +180,75 @@ fn new_broker(c: &mut Complaints) {
     let lines = instructions("broker", three("4.3.1", STATIC), grown);
 
     check_order(c, &lines, &["(id 4)", "does not move partitions", "--execute"]);
+    c.has(&lines, &["first read its meta.properties"]);
     c.lacks(&lines, &["add-controller"]);
     check_followed(c, &lines, &recorded::cases("changes"), &["broker-replaced"]);
+}
+
+fn edited(files: Files, from: &str, to: &str) -> Files {
+    files.into_iter().map(|(name, content)| (name, content.replace(from, to))).collect()
+}
+
+fn waits(c: &mut Complaints) {
+    const NOT_UPDATED: &str = "has not been updated yet";
+    let plain = || three("4.3.1", DYNAMIC);
+    let with_second = || {
+        let mut files = plain();
+        for id in 1..=3 {
+            files = edited(files, &format!("k{id}:9092"), &format!("k{id}:9092,APPS://k{id}:9094"));
+        }
+        let protocols =
+            "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,APPS:PLAINTEXT,CONTROLLER:PLAINTEXT";
+        edited(files, "log.dirs", &format!("{protocols}\nlog.dirs"))
+    };
+    let waits = |before, after| {
+        let accepted = edited(after, "\nlisteners=", "\n# kraftlint: ignore[KL972] no clients\nlisteners=");
+        let lines = instructions("waits", before, accepted);
+        Vec::from_iter(lines.lines().filter(|line| line.contains("Only go on when"))).join("\n")
+    };
+
+    let moved = edited(with_second(), ":9094", ":9095");
+    for lines in [waits(plain(), with_second()), waits(with_second(), plain()), waits(with_second(), moved)] {
+        c.has(&lines, &["k1:9092 describe --replication", "k1:9092 --describe --under-replicated"]);
+        c.lacks(&lines, &[":9094", ":9095", NOT_UPDATED]);
+    }
+    c.has(&waits(plain(), edited(plain(), ":9092", ":19092")), &["k1:19092", NOT_UPDATED]);
+}
+
+fn lone_voter(c: &mut Complaints) {
+    const SECTION: &str = "A voter that lists only itself";
+    let with_lone_voter = |release: &str| {
+        let others = (1..=2).flat_map(|id| host(id, "broker,controller", release, STATIC));
+        others.chain(host(3, "broker,controller", release, "controller.quorum.voters=3@k3:9093")).collect()
+    };
+    let accepted =
+        edited(three("4.1.0", STATIC), STATIC, &format!("# kraftlint: ignore[KL975] repaired\n{STATIC}"));
+
+    for after in [with_lone_voter("4.1.1"), accepted] {
+        c.has(instructions("lone", with_lone_voter("4.1.0"), after).lines().next().unwrap(), &[SECTION]);
+    }
+    c.lacks(&instructions("lone", three("4.1.0", STATIC), three("4.1.1", STATIC)), &[SECTION]);
+}
+
+/// Real Kafka has run the edited command in the second step of these recordings, and the plan's commands in the third.
+fn altered_topic(c: &mut Complaints) {
+    let files = |state: &Value| {
+        let all = state["files"].as_object().unwrap();
+        all.iter().map(|(name, content)| (name.clone(), text(content).to_owned())).collect()
+    };
+    let recordings = recorded::cases("changes");
+    for name in ["topic-altered", "topic-altered-on-4"] {
+        let recording = recordings.iter().find(|recording| recording["name"] == name).unwrap();
+        let (edited, altered) = (&recording["steps"][1], &recording["steps"][2]);
+
+        let lines = instructions("topic", files(recording), files(edited));
+        let printed = Vec::from_iter(lines.split('`').filter(|part| part.contains("--bootstrap-server")));
+        c.equal("the commands", &altered["by_hand"], &Value::from(printed));
+        c.has(
+            text(&edited["outcome"]["shown"]),
+            &["PartitionCount: 1", "=2097152", "the server will accept"],
+        );
+        c.has(text(&altered["outcome"]["shown"]), &["PartitionCount: 2", "compact,delete", "5000000"]);
+        c.lacks(text(&altered["outcome"]["shown"]), &["retention.ms", "the server will accept"]);
+    }
 }

@@ -51,7 +51,7 @@ struct Outcome {
 }
 
 pub(super) fn trials() -> Vec<Trial> {
-    let mut trials = vec![trial("recoveries::pages", pages)];
+    let mut trials = vec![trial("recoveries::pages", pages), trial("recoveries::lone voters", lone_voters)];
     for (number, recovery) in recording().into_iter().enumerate() {
         trials.push(trial(format!("recoveries::{}", recovery.name), move |c| {
             replay(c, &recovery, &folders::empty(&format!("recovery-{number}")));
@@ -163,6 +163,23 @@ fn with_its_page(finding: &Value, folder: &Path) -> String {
 fn findings(folder: &Path, args: &[&str]) -> Vec<Value> {
     let ran = run::run(folder, &[&["--isolated", "--format", "json"], args].concat());
     run::json(&ran).0["diagnostics"].as_array().unwrap().clone()
+}
+
+/// On both releases, each history of a voter that lists only itself has led to the section that is meant for it.
+fn lone_voters(c: &mut Complaints) {
+    let boots = recording();
+    for (history, heading) in [
+        ("after a clean stop", "The other voters have served the topics"),
+        ("after a crash", "The other voters have served the topics"),
+        ("the others have never run", "Only the lone voter has the topics"),
+        ("both sides have topics", "Each side has topics of its own"),
+    ] {
+        for release in ["3.9.2", "4.3.1"] {
+            let name = format!("lone voter: {history}/{release}");
+            let has_followed = |boot: &Recovery| boot.name == name && boot.sections.contains_key(heading);
+            c.check(boots.iter().any(has_followed), || format!("{name} has not followed {heading:?}"));
+        }
+    }
 }
 
 /// The page of the rule has the command that was run and each section that a step names, and the manual has the figures.

@@ -165,6 +165,16 @@ class Broken(Rollout):
             for machine, file in hosts.items():
                 file.write_text(usual[machine])
 
+    @contextlib.contextmanager
+    def only_topics(self, names: set[str]) -> Iterator[None]:
+        """Limits the clients to these topics, for a cluster that lacks the others."""
+        usual = self.topics
+        self.topics = {name: replicas for name, replicas in usual.items() if name in names}
+        try:
+            yield
+        finally:
+            self.topics = usual
+
     def has_role(self, node: str, role: str) -> bool:
         return role in self.files[server(node)].splitlines()[0]
 

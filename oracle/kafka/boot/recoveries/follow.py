@@ -5,11 +5,11 @@ from collections.abc import Callable
 
 from rollout import Failed
 
-from recoveries import sections
+from recoveries import lone_voter, sections
 from recoveries.advisor import Advisor, named, quoted
 from recoveries.broken import BACKUP, Broken, server, until
 from recoveries.operator import Operator, Row
-from recoveries.plan import roll_out
+from recoveries.plan import TRIES, roll_out
 
 
 class Follower(Operator):
@@ -18,6 +18,7 @@ class Follower(Operator):
             "If meta.properties has another id": self.look_for_undone_id,
             "Nothing moves the files": self.look_into_both,
             "See what is on the disk": self.first_look,
+            "Keep the old disk as a backup": self.look_into_new_directory,
             r"If \S+ had the id first": self.see_who_is_older,
             "Run `kafka-broker-api-versions": self.see_who_serves,
             "Run .* Only go on if it lists the directory.id": self.require_directory,
@@ -33,7 +34,7 @@ class Follower(Operator):
             r"Format \S+ again": self.format_again,
             "Install the new files": lambda step: self.start(self.remaining(step)),
             "Format each node again": lambda _: self.start(self.cluster.nodes),
-            ".* with an old directory": self.remove_old_directories,
+            "(If the quorum|For each whose) .* with an old directory": self.remove_old_directories,
             "Add .* to the voters": self.add_to_voters,
             "If you made a copy": self.copy_back,
             "(Do not start or restart .*)?See who is in the quorum": self.see_who_has_joined,
@@ -63,6 +64,14 @@ class Follower(Operator):
         if listing.count("meta.properties") != 2 or "orders-" not in listing.split("\n\n")[0]:
             raise Failed("not an undo", listing)
         self.accept_and_roll_out()
+
+    def look_into_new_directory(self, step: str) -> None:
+        text = step.partition("If it has other ids")[0]
+        [(node, disk)] = self.on_hosts(text).items()
+        if not set(re.findall(r"(?:node|cluster)\.id=[\w-]+", text)) <= set(disk.split()):
+            raise Failed("not the node's own directory", disk)
+        self.require_own_directories(text, [node])
+        self.restart([node])
 
     def first_look(self, step: str) -> None:
         disks = {node: text.split() for node, text in self.on_hosts(step).items()}
@@ -144,7 +153,10 @@ class Follower(Operator):
         self.require_topics()
 
     def require_followers(self, step: str) -> None:
-        until("separate quorums", lambda: "" if self.all_follow(step) else "some lag")
+        if lone_voter.FIRST_SECTION not in step:
+            until("separate quorums", lambda: "" if self.all_follow(step) else "some lag")
+        elif not any(self.all_follow(step) for _ in range(TRIES)):
+            lone_voter.repair(self)
 
     def require_separate_quorums(self, step: str) -> None:
         if self.all_follow(step):

@@ -19,7 +19,7 @@ from recoveries.operator import Row, change_voters, rows_in
 IDS = {host: str(number) for number, host in HOSTS.items()}
 WAIT = "Only go on when it lists"
 ELECTED = "a partition had no leader"
-FORMAT = "If the new metadata directory of"
+FORMAT = "First read meta.properties in the new metadata directory of"
 # What "a few tries" and "as long as their list gets shorter" are taken to mean.
 TRIES = 3
 SECONDS_WITHOUT_PROGRESS = 10

@@ -161,9 +161,15 @@ def variations(release: str) -> list[Slip]:
     ]
 
 
+def pasted(release: str) -> Slip:
+    """The third voter gets the id and the directory of the second, which is empty on its own host."""
+    wrong = founded() | only("kafka-c", founded({"node.id": 2, "log.dirs": "/var/lib/kafka/other"}))
+    return Slip(f"was healthy: id and directory put back/{release}", release, wrong, "", founded(), healthy=founded())
+
+
 LATER_SLIPS = [
     dataclasses.replace(slip, name=f"was healthy: {slip.name}/{release}")
     for kind in (copied_broker, fourth_host, grown, edited, rebuilt, variations)
     for release in ((NEW,) if kind is variations else (OLD, NEW))
     for slip in kind(release)
-]
+] + [pasted(NEW)]

@@ -112,3 +112,13 @@ pub(crate) fn free_id<'m>(nodes: impl Iterator<Item = &'m Node>, taken: i32) -> 
     }
     (taken..i32::MAX).find(|id| !used.contains(id))
 }
+
+/// Returns a controller whose voter list has only itself, although another controller lists it as one of several voters.
+pub(crate) fn lone_voter<'m>(nodes: &[&'m Node]) -> Option<&'m Node> {
+    let controllers = || nodes.iter().copied().filter(|node| node.is_controller());
+    let among_several: HashSet<i32> =
+        controllers().filter_map(Node::voter_ids).filter(|ids| ids.len() > 1).flatten().collect();
+    controllers().find(|node| {
+        node.id().is_some_and(|id| among_several.contains(&id) && node.voter_ids() == Some(vec![id]))
+    })
+}

@@ -5,13 +5,14 @@
 use super::command::argument;
 use super::downgrade::pinned_metadata_version;
 use super::form::Form;
-use super::repair_page::{ONE_STARTS_EMPTY, REAL_VOTERS};
+use super::repair_page::{LONE_VOTER, ONE_STARTS_EMPTY, REAL_VOTERS};
 use super::run_tool;
 use crate::base::changes::order::Order;
 use crate::base::changes::transition::{Action, Step, Transition};
 use crate::base::finding::task::ToolRun;
 use crate::base::lookups::dynamic_quorum::{IF_NOT_A_VOTER, bootstrap_servers, image_needs_voters};
 use crate::base::lookups::minor_release::MinorRelease;
+use crate::base::lookups::voter_lists::lone_voter;
 use crate::base::platform::rolling::is_erased_by_restart;
 use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
@@ -20,6 +21,8 @@ use model::change::NodeChange;
 use model::storage::disks::DataDir;
 
 const WITHOUT_VOTERS: &str = "--no-initial-controllers";
+pub(super) const IF_USED_BEFORE: &str = "If a node has used the data directory before, first read its meta.properties: \
+    if that has the ids of the new files, skip the formatting.";
 const NO_WAY_BACK: &str = "After that, you cannot downgrade to an older release.";
 
 /// Gives the lines that go around those of the platform.
@@ -62,7 +65,22 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
 
     /// Before anything is applied.
     pub(super) fn at_start(&self) -> Vec<String> {
-        self.finalized_by_strimzi().into_iter().chain(self.check_voters()).collect()
+        [self.warn_of_lone_voter(), self.finalized_by_strimzi(), self.check_voters()]
+            .into_iter()
+            .flatten()
+            .collect()
+    }
+
+    /// Starting a node next to a voter that lists only itself, or without it, can erase topics.
+    fn warn_of_lone_voter(&self) -> Option<String> {
+        if self.steps.is_empty() {
+            return None;
+        }
+        let lone = lone_voter(&Vec::from_iter(self.cluster.earlier()))?;
+        Some(format!(
+            "In the old files, {lone} lists only itself as a voter. If it has run with them, start or restart no node \
+             before you have followed {LONE_VOTER}."
+        ))
     }
 
     /// The files do not show who votes in a dynamic quorum.
@@ -169,7 +187,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         if self.has_data() {
             lines.extend(self.check_listed_voters());
             if self.first_broker.is_none() {
-                lines.extend(self.tools(None).and_then(|tools| self.elect_leaders(&tools)));
+                lines.extend(self.tools_at_end().and_then(|tools| self.elect_leaders(&tools)));
             }
             lines.extend(self.fill_brokers());
             lines.extend(self.finalize());
@@ -181,26 +199,54 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         self.cluster.earlier().any(|old| self.cluster.before.model.keeps_data(old))
     }
 
-    /// The tools of a broker that runs once `done` is done, or else at the end.
-    fn tools(&self, done: Option<&Step<'m>>) -> Option<Tools> {
-        let Transition { before, model, .. } = self.cluster;
-        let Some(done) = done else { return tools_among(model, self.cluster.later()) };
+    /// The tools of a broker that runs when all steps are done.
+    fn tools_at_end(&self) -> Option<Tools> {
+        tools_among(self.cluster.model, self.cluster.later())
+    }
 
-        for step in self.steps {
-            if step.action == Action::Restart && step.latest().any(Node::serves_clients) {
-                return tools_among(model, step.latest());
-            }
-            if std::ptr::eq(step, done) {
-                break;
-            }
-        }
-        tools_among(&before.model, self.cluster.earlier())
+    /// The tools for a check between the steps. The plan updates nodes that are down out of turn, so the broker that is
+    /// asked may have either revision.
+    fn tools_after(&self, done: &Step<'m>) -> Option<Tools> {
+        let Transition { before, model, .. } = self.cluster;
+        let updated = self.first_updated_broker(done);
+        let brokers =
+            self.cluster.pairs().filter(|pair| pair.old.serves_clients() && pair.new.serves_clients());
+        let asked = brokers.min_by_key(|pair| Some(pair.new) != updated);
+
+        asked.and_then(|pair| Tools::in_both_revisions(&before.model, model, pair)).or_else(
+            || match updated {
+                Some(new) => Some(Tools::in_revision(model, new)),
+                None => tools_among(&before.model, self.cluster.earlier()),
+            },
+        )
+    }
+
+    /// The first broker that restarts in the steps up to and including `done`.
+    fn first_updated_broker(&self, done: &Step<'m>) -> Option<&'m Node> {
+        let last = self.steps.iter().position(|step| std::ptr::eq(step, done))?;
+        let restarts = self.steps.iter().take(last + 1).filter(|step| step.action == Action::Restart);
+        restarts.flat_map(Step::latest).find(|new| new.serves_clients())
+    }
+
+    /// What to do if the waits use a listener that their broker only gets with this change. The plan already warns that a
+    /// repaired broker may be unreachable until then.
+    fn if_not_updated_yet(&self, done: &Step<'m>) -> Option<String> {
+        let new = self.first_updated_broker(done).filter(|new| !self.order.goes_first(new))?;
+        let pair = self.cluster.pairs().find(|pair| pair.new == new)?;
+        let has_lasting_listener =
+            Tools::in_both_revisions(&self.cluster.before.model, self.cluster.model, pair).is_some();
+        (!has_lasting_listener)
+            .then(|| format!("If {new} has not been updated yet, ask a broker that has, at its own address."))
     }
 
     fn wait_for_broker(&self, step: &Step<'m>, lead: &'static str) -> Option<String> {
-        let tools = self.tools(Some(step))?;
+        let tools = self.tools_after(step)?;
         // A partition without a leader stays in the list.
-        let parts = [Some(wait_for_replicas(&tools, lead)), self.elect_leaders(&tools)];
+        let parts = [
+            Some(wait_for_replicas(&tools, lead)),
+            self.if_not_updated_yet(step),
+            self.elect_leaders(&tools),
+        ];
         Some(Vec::from_iter(parts.into_iter().flatten()).join(" "))
     }
 
@@ -208,7 +254,9 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         if lacks_quorum_tool(self.cluster) {
             return None;
         }
-        Some(wait_for_lag(&self.tools(Some(step))?, lead, "that node"))
+        let parts =
+            [Some(wait_for_lag(&self.tools_after(step)?, lead, "that node")), self.if_not_updated_yet(step)];
+        Some(Vec::from_iter(parts.into_iter().flatten()).join(" "))
     }
 
     /// The later node, if it becomes a controller of a dynamic quorum that exists already.
@@ -241,7 +289,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
             ));
         }
 
-        Some(format!("Format {title}: {}", self.format_command(new, WITHOUT_VOTERS)))
+        Some(format!("Format {title}: {} {IF_USED_BEFORE}", self.format_command(new, WITHOUT_VOTERS)))
     }
 
     fn format_command(&self, new: &Node, options: &str) -> String {
@@ -265,7 +313,8 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
             return None;
         }
         Some(format!(
-            "If the new metadata directory of {new} is empty, format it yourself before the node starts on it: {}",
+            "First read meta.properties in the new metadata directory of {new}, which may have been used before. If there \
+             is none, format the directory yourself before the node starts on it: {}",
             self.format_command(new, &format!("--ignore-formatted {WITHOUT_VOTERS}"))
         ))
     }
@@ -276,7 +325,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
              quorum. {} Repeat it until {new} has a row with a Lag of 0. If that row says Observer, make \
              the node a voter again before you go on, with remove-controller and add-controller: see step \
              4 of {ONE_STARTS_EMPTY}.",
-            list_lags(&self.tools(Some(step))?, "When it has started,")
+            list_lags(&self.tools_after(step)?, "When it has started,")
         ))
     }
 
@@ -293,7 +342,8 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         if titles.is_empty() {
             return Vec::new();
         }
-        let Some(tools) = self.tools(done) else { return Vec::new() };
+        let tools = done.map_or_else(|| self.tools_at_end(), |step| self.tools_after(step));
+        let Some(tools) = tools else { return Vec::new() };
 
         let lead = "A new controller does not vote yet. For one at a time,";
         vec![wait_for_lag(&tools, "", &join_names(&titles)), tool_sentence(&tools, lead, Task::AddController)]
@@ -310,7 +360,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
             return None;
         }
 
-        let tools = self.tools(None)?;
+        let tools = self.tools_at_end()?;
         let describe = tool_sentence(&tools, "", Task::command("metadata-quorum", "describe --status"));
         Some(format!("{describe} {}", tool_sentence(&tools, IF_NOT_A_VOTER, Task::AddController)))
     }
@@ -352,7 +402,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
             ));
         }
         let reassign = Task::Reassign { plan: "that includes it".to_owned() };
-        Some(format!("{STAYS_EMPTY} {}", tool_sentence(&self.tools(None)?, "To give it some,", reassign)))
+        Some(format!("{STAYS_EMPTY} {}", tool_sentence(&self.tools_at_end()?, "To give it some,", reassign)))
     }
 
     fn adds_broker(&self, node: &NodeChange<'m>) -> bool {
@@ -389,7 +439,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     fn upgrade_features(&self, release: MinorRelease) -> Option<String> {
         let option = if release.major < 4 { "--metadata" } else { "--release-version" };
         let upgrade = Task::command("features", format!("upgrade {option} {release}"));
-        let upgrade = tool_sentence(&self.tools(None)?, "", upgrade);
+        let upgrade = tool_sentence(&self.tools_at_end()?, "", upgrade);
 
         // The command raises all features, including kraft.version.
         if release >= MinorRelease::new(4, 1) && self.cluster.later().any(|new| new.voters().is_some()) {

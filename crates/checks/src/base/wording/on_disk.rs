@@ -51,15 +51,21 @@ pub(crate) fn read_ids(before: &Revision, nodes: &[&Node]) -> String {
     })
 }
 
+/// Shows the ids in a directory of the later revision. `None` if the `old` node does not see that directory.
+pub(crate) fn read_ids_in(before: &Revision, old: &Node, dir: &DataDir<'_>) -> Option<String> {
+    let path = visible_path(before, old, dir)?;
+    commands(before, &[old], |access| access.run("", &format!("cat {path}/meta.properties")))
+}
+
+/// The path of `dir` as a word for a shell, if that path leads the `old` node to the same files.
+fn visible_path(before: &Revision, old: &Node, dir: &DataDir<'_>) -> Option<String> {
+    let is_visible = dir_at(&before.model, old, dir.path).is_same(dir) == Some(true);
+    path_as_word(dir.path).filter(|_| is_visible)
+}
+
 /// Lists what is in `dirs`, which may be those of the later revision. `None` if the `old` node does not see them all.
 pub(crate) fn list_contents(before: &Revision, old: &Node, dirs: &[&DataDir<'_>]) -> Option<String> {
-    let mut paths = Vec::new();
-    for dir in dirs {
-        if dir_at(&before.model, old, dir.path).is_same(dir) != Some(true) {
-            return None;
-        }
-        paths.push(path_as_word(dir.path)?);
-    }
+    let paths: Vec<String> = dirs.iter().map(|dir| visible_path(before, old, dir)).collect::<Option<_>>()?;
     commands(before, &[old], |access| access.run("", &format!("ls -lH {}", paths.join(" "))))
 }
 

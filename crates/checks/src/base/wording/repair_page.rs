@@ -12,6 +12,7 @@ pub(crate) const KEEPS_THE_ID: Section = Section("Which node keeps the id");
 pub(crate) const TWINS: Section = Section("Two nodes with one id");
 pub(crate) const ONE_STARTS_EMPTY: Section = Section("One node starts empty");
 pub(crate) const ONE_QUORUM: Section = Section("One quorum or several");
+pub(crate) const LONE_VOTER: Section = Section("A voter that lists only itself");
 pub(crate) const ALL_START_EMPTY: Section = Section("All nodes start empty");
 
 impl fmt::Display for Section {

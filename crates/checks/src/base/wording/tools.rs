@@ -3,6 +3,7 @@
 //! Sources: the build files of the images; apache/kafka `bin/kafka-run-class.sh`.
 
 use super::form::Form;
+use crate::base::changes::view::Pair;
 use crate::base::finding::task::{Shell, ToolRun};
 use crate::base::lookups::inherited_ports::{VARIABLES, opener};
 use crate::base::prelude::*;
@@ -24,6 +25,33 @@ impl Tools {
 
     /// The tools of a node of any revision.
     pub(crate) fn in_revision(model: &Model, node: &Node) -> Tools {
+        Tools::with_listener(model, node, best_listener(node, |_| true))
+    }
+
+    /// The tools of a later node, with a listener that answers whether or not the node has been updated yet.
+    /// Returns `None` if the change leaves no such listener.
+    pub(super) fn in_both_revisions(
+        before: &Model,
+        model: &Model,
+        Pair { old, new }: Pair<'_>,
+    ) -> Option<Tools> {
+        let endpoint = |model: &Model, node: &Node, one: &AdvertisedListener<'_>| {
+            (one.opened.name.to_owned(), address_of(model, node, one), node.protocol_of(one.opened.name))
+        };
+        let earlier = Vec::from_iter(old.advertised_listeners().iter().map(|one| endpoint(before, old, one)));
+        let is_kept = |one: &AdvertisedListener<'_>| {
+            is_reachable_inside(new, one) && earlier.contains(&endpoint(model, new, one))
+        };
+        if let Some(listener) = best_listener(new, is_kept) {
+            return Some(Tools::with_listener(model, new, Some(listener)));
+        }
+
+        // One of the revisions may only have the default listener, or unknown ones.
+        let (was, is) = (Tools::in_revision(before, old), Tools::in_revision(model, new));
+        (was.address == is.address && was.protocol == is.protocol).then_some(is)
+    }
+
+    fn with_listener(model: &Model, node: &Node, listener: Option<AdvertisedListener<'_>>) -> Tools {
         let form = Form::in_revision(model, node);
         let mut tools = Tools {
             shell: shell(model, node),
@@ -35,7 +63,7 @@ impl Tools {
             operator: node.member.as_ref().map(|member| member.operator),
         };
 
-        if let Some(listener) = best_listener(node) {
+        if let Some(listener) = listener {
             tools.address = address_of(model, node, &listener);
             tools.protocol = node.protocol_of(listener.opened.name);
         } else if node.is_complete() && node.lookup("listeners").is_unset() {
@@ -134,12 +162,14 @@ enum Access {
     Anonymous,
 }
 
-fn best_listener(node: &Node) -> Option<AdvertisedListener<'_>> {
+fn best_listener(
+    node: &Node,
+    is_allowed: impl Fn(&AdvertisedListener<'_>) -> bool,
+) -> Option<AdvertisedListener<'_>> {
     let mut listeners = node.advertised_listeners();
+    listeners.retain(is_allowed);
     let inter_broker = node.inter_broker();
     let inter_broker = inter_broker.as_ref().map(model::InterBroker::name);
-    let inner_host = listeners.iter().find(|one| Some(one.opened.name) == inter_broker);
-    let inner_host = inner_host.and_then(|one| one.listener.host());
 
     match node.member.as_ref().map(|member| member.operator) {
         // Only Strimzi's own components have a certificate for that listener.
@@ -151,14 +181,21 @@ fn best_listener(node: &Node) -> Option<AdvertisedListener<'_>> {
 
     listeners.into_iter().min_by_key(|one| {
         let is_inter_broker = Some(one.opened.name) == inter_broker;
-        let is_reachable = is_inter_broker || is_reachable_inside(node, one, inner_host);
-        (!is_reachable, access(node, one.opened.name), is_inter_broker)
+        (!is_reachable_inside(node, one), access(node, one.opened.name), is_inter_broker)
     })
 }
 
 /// A tool goes on to the address that each broker advertises. In a container, one for the outside leads
 /// nowhere.
-fn is_reachable_inside(node: &Node, one: &AdvertisedListener<'_>, inner_host: Option<&str>) -> bool {
+fn is_reachable_inside(node: &Node, one: &AdvertisedListener<'_>) -> bool {
+    let inter_broker = node.inter_broker();
+    let inter_broker = inter_broker.as_ref().map(model::InterBroker::name);
+    if Some(one.opened.name) == inter_broker {
+        return true;
+    }
+
+    let inner = node.advertised_listeners().into_iter().find(|other| Some(other.opened.name) == inter_broker);
+    let inner_host = inner.and_then(|inner| inner.listener.host());
     let is_for_docker_host = |host: &str| address::is_loopback(host) || host.ends_with(".docker.internal");
     let host = one.listener.host();
 

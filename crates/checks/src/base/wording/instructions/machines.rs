@@ -9,7 +9,7 @@ use crate::base::prelude::*;
 use crate::base::wording::apply::{uses_compose, with_cp_ansible};
 use crate::base::wording::command::argument;
 use crate::base::wording::form::Form;
-use crate::base::wording::kafka_steps::KafkaSteps;
+use crate::base::wording::kafka_steps::{IF_USED_BEFORE, KafkaSteps};
 use crate::base::wording::stack::{STOP_SERVICE, deploy_stack, place_of};
 use crate::base::wording::start_variables::NodeStarts;
 use crate::base::wording::target::{AS_STARTED, ComposeCall, option_words};
@@ -150,7 +150,10 @@ impl Instructions<'_> {
             Action::Start | Action::Stop => "Start",
         };
         let nodes = Vec::from_iter(group.iter().filter_map(|node| node.after));
-        Some(format!("{verb} {}: {how}.", titles(&nodes)))
+        let line = format!("{verb} {}: {how}.", titles(&nodes));
+        let formats_on_host = Form::in_revision(&self.after.model, new) == Form::Host
+            && self.formatting(group.first()?) != Formatting::TakenCareOf;
+        Some(if formats_on_host { format!("{line} {IF_USED_BEFORE}") } else { line })
     }
 
     /// What one does for these nodes; `None` if their platform takes all nodes at once.

@@ -45,6 +45,31 @@ pub(super) fn first_look<'m>(
     Some(step)
 }
 
+/// The first step for a node that also gets another directory. If the change is a revert, that directory has the node's data.
+///
+/// Returns `None` if the node gets no new metadata directory that can have earlier data.
+pub(super) fn look_into_new_directory<'m>(cx: &OneChange<'m>, pair: Pair<'m>) -> Option<String> {
+    let Pair { old, new } = pair;
+    let dir = cx.changed_dirs(pair).added.into_iter().find(|dir| dir.has_metadata && dir.may_last())?;
+    let read = match on_disk::read_ids_in(cx.before, old, &dir) {
+        Some(command) => format!(". {command}"),
+        None => format!(", {dir}."),
+    };
+
+    let node_id = new.id().map_or("the node's id".to_owned(), |id| format!("node.id={id}"));
+    let cluster_id =
+        known_id(new, cx.cluster).map_or("the cluster's id".to_owned(), |id| format!("cluster.id={id}"));
+    let same_disk = match is_dynamic_voter(new) {
+        true => ", and `describe --replication` lists no other directory.id for that node id",
+        false => "",
+    };
+    Some(format!(
+        "First read meta.properties in the new directory{read} If it has {node_id} and {cluster_id}{same_disk}, it is the \
+         node's own: format nothing, start {new} with the new files, and skip the rest. If it has other ids, do not \
+         format it, but choose an empty directory."
+    ))
+}
+
 /// Only the check of the majority, for a node that gets a new disk whatever its old one has.
 pub(super) fn look_at_majority<'m>(
     cx: &OneChange<'m>,

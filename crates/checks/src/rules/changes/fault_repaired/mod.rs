@@ -16,7 +16,7 @@ use crate::base::lookups::extra_controller::is_extra_in_all_lists;
 use crate::base::lookups::founders::is_founder;
 use crate::base::prelude::*;
 use crate::base::wording::repair_page::TWINS;
-use first_look::{first_look, look_at_majority};
+use first_look::{first_look, look_at_majority, look_into_new_directory};
 use model::storage::volumes;
 use twins::Twins;
 
@@ -26,7 +26,10 @@ const IF_USED: &str =
 
 /// For a node that had the directory of another one. Moving or emptying it would take that node's data.
 const LEAVE_SHARED_DIR: &str = "Another node had the same directory. Leave it to the one whose id is in its \
-    meta.properties, and format an empty directory for the other.";
+    meta.properties. Also read the meta.properties in the directory of the other node, and only format that \
+    directory if it has none.";
+
+const KEEP_OLD_DISK: &str = "Keep the old disk as a backup, and do not copy it to the new one.";
 
 /// One value that was wrong.
 struct Repaired {
@@ -168,10 +171,13 @@ fn wrong_disk<'m>(
     Some(finding.advise(for_all.cloned().unwrap_or_else(|| for_one(cx, repairs, pair))))
 }
 
-/// The change itself lets the node start empty.
+/// The change itself lets the node start empty, unless it gives the node back a directory that it had before.
 fn on_new_disk<'m>(cx: &OneChange<'m>, repairs: &Repairs, pair: Pair<'m>, finding: Finding) -> Finding {
-    let help = "The node starts empty. Keep the old disk as a backup, and do not copy it to the new one.";
-    let mut finding = finding.effect(Effect::DataAtRisk, None).help(help);
+    let starts_empty = match look_into_new_directory(cx, pair) {
+        Some(look) => format!("{look} If there is no such file, the node starts empty."),
+        None => "The node starts empty.".to_owned(),
+    };
+    let mut finding = finding.effect(Effect::DataAtRisk, None).help(KEEP_OLD_DISK).advise(starts_empty);
     finding.advice.extend(look_at_majority(cx, repairs, pair).map(Advice::from));
     finding.advice.push(steps::check_for_data(cx, pair.old).into());
     if steps::is_dynamic_voter(pair.new) {

@@ -7,8 +7,9 @@ use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::lookups::dynamic_quorum::VOTERS;
 use crate::base::lookups::formats;
 use crate::base::lookups::founders::is_founder;
+use crate::base::lookups::voter_lists::lone_voter;
 use crate::base::prelude::*;
-use crate::base::wording::repair_page::ONE_QUORUM;
+use crate::base::wording::repair_page::{LONE_VOTER, ONE_QUORUM};
 use crate::rules::changes::advice::{full_stop, tools_before};
 use crate::rules::changes::repairs::{Repairs, stores_voters};
 use model::links::initial;
@@ -92,7 +93,10 @@ fn way_back<'m>(
     let Some(voter) = voters.first() else {
         return match strays {
             [stray] if is_static && fit_disks => (
-                "Otherwise keep its directory, which may have the only metadata:".to_owned(),
+                format!(
+                    "Otherwise start or restart no node yet. All disks can stay if the others have followed {}:",
+                    stray.new
+                ),
                 keep_disks(cx, *stray),
             ),
             _ => all_empty(cx),
@@ -144,7 +148,9 @@ fn keep_disks(cx: &OneChange<'_>, leader: Pair<'_>) -> Vec<Advice> {
         true => Tools::in_revision(&cx.before.model, leader.old),
         false => tools_before(cx, leader.old),
     };
-    let check = format!("Only go on if it lists every node with a Lag of 0. Otherwise see {ONE_QUORUM}.");
+    let section =
+        if lone_voter(&Vec::from_iter(cx.earlier())) == Some(leader.old) { LONE_VOTER } else { ONE_QUORUM };
+    let check = format!("Only go on if it lists every node with a Lag of 0. Otherwise see {section}.");
     vec![describe_quorum(&tools).then(check), full_stop(leader.new)]
 }
 

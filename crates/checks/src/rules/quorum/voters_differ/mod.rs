@@ -128,7 +128,8 @@ fn with_help(
     match mismatch.outcome(cx) {
         Outcome::LeadsAlone => {
             let finding = finding.effect(Effect::DataAtRisk, None).help(
-                "A controller that lists only itself can form a second quorum, which silently loses data.",
+                "A controller that lists only itself can form a second quorum, which silently loses data. If it has \
+                 run with that list, do not start or restart any node before you have read `kraftlint explain KL975`.",
             );
             advise_same_list(finding, mismatch, controllers_agree)
         }
