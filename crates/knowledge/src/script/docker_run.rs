@@ -19,7 +19,8 @@ pub fn late_option(command: &[Text]) -> Option<&Text> {
     is_dockers.then_some(first)
 }
 
-pub(super) fn docker_run(command: &Command) -> Option<DockerRun> {
+/// The call, if the command is `docker run` or `docker create`.
+pub fn docker_run(command: &Command) -> Option<DockerRun> {
     let (first, rest) = bare(&command.words).split_first()?;
     if !matches!(program(&first.text), "docker" | "podman" | "nerdctl") {
         return None;

@@ -1,7 +1,8 @@
 //! What a command can do to the data of a node.
 
+use super::pattern::Pattern;
 use super::{Command, kafka_tools, programs};
-use reading::text::Text;
+use reading::text::{Holes as _, Text};
 use reading::words::is_listed;
 
 /// These only read, wait or steer the shell.
@@ -26,6 +27,26 @@ pub fn removed_folders(command: &Command) -> Vec<Text> {
         }
         _ => Vec::new(),
     }
+}
+
+/// Does `rm -r` with this path or shell pattern delete all that is in `folder`? Both must be normalised.
+pub fn removes_folder(pattern: &str, folder: &str) -> bool {
+    let Some((start, rest)) = pattern.split_once('{') else { return leads_to(pattern, folder) };
+    let Some((choices, end)) = rest.split_once('}') else { return false };
+    choices.split(',').any(|choice| leads_to(&format!("{start}{choice}{end}"), folder))
+}
+
+/// Does the pattern match `folder`, all of its entries, or a folder above it?
+fn leads_to(pattern: &str, folder: &str) -> bool {
+    let pattern = pattern.trim_end_matches("/*");
+    if pattern.is_empty() || pattern.has_hole() || pattern.starts_with('/') != folder.starts_with('/') {
+        return false;
+    }
+    let mut names = folder.split('/');
+    pattern.split('/').all(|part| {
+        let Some(name) = names.next() else { return false };
+        part == name || Pattern::parse(part).is_some_and(|part| part.matches(name))
+    })
 }
 
 /// Can a program of this name delete, move or overwrite the files of a folder?

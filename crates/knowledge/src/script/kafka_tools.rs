@@ -92,6 +92,17 @@ pub struct CreateTopic {
     pub span: Span,
 }
 
+/// A call of `kafka-topics --delete`.
+#[derive(Debug, Clone)]
+pub struct DeleteTopic {
+    /// `--topic`.
+    pub name: Text,
+    /// `--bootstrap-server`.
+    pub bootstrap: Text,
+    /// The word `--delete`.
+    pub option: Word,
+}
+
 /// A call of `kafka-server-start`.
 #[derive(Debug, Clone)]
 pub struct ServerStart {
@@ -336,7 +347,8 @@ pub(super) fn format(command: &Command) -> Option<Format> {
     Some(found)
 }
 
-pub(super) fn create_topic(command: &Command) -> Option<CreateTopic> {
+/// The call, if the command is `kafka-topics --create`.
+pub fn create_topic(command: &Command) -> Option<CreateTopic> {
     let (_, rest) = behind(command, "kafka-topics")?;
     let all = arguments(rest, TOPICS);
     if !all.iter().any(|a| a.name == Some("create")) {
@@ -365,6 +377,15 @@ pub(super) fn create_topic(command: &Command) -> Option<CreateTopic> {
         }
     }
     Some(found)
+}
+
+/// The call, if the command is `kafka-topics --delete`.
+pub fn delete_topic(command: &Command) -> Option<DeleteTopic> {
+    let (_, rest) = behind(command, "kafka-topics")?;
+    let option = rest.iter().find(|word| word.text.as_str() == "--delete")?.clone();
+    let all = arguments(rest, TOPICS);
+    let value = |name| all.iter().find(|argument| argument.name == Some(name))?.value.clone();
+    Some(DeleteTopic { name: value("topic")?, bootstrap: value("bootstrap-server")?, option })
 }
 
 /// `kafka-run-class kafka.Kafka`, which the start script calls in the end.

@@ -48,14 +48,16 @@ mod writes;
 pub use argparse::{Arguments, Given, Grammar, Misuse, Opt};
 pub use calls::Call;
 pub use disk::{Disk, File, Original, Uncertainty, begin_shell, is_template, last_known, overgrown, place};
-pub use docker_run::late_option;
+pub use docker_run::{docker_run, late_option};
 pub use dynamic::{DynamicSetting, dynamic_settings};
 pub use edit::Edit;
 pub use edit::Reach;
 pub use effect::written_by;
 pub use folder_copies::{FolderCopy, folder_copies};
 pub use heredoc::{HereDocument, here_documents, here_documents_in, written_to};
-pub use kafka_tools::{ClusterId, CreateTopic, Format, ServerStart, server_start};
+pub use kafka_tools::{
+    ClusterId, CreateTopic, DeleteTopic, Format, ServerStart, create_topic, delete_topic, server_start,
+};
 pub use keytool::Certificate;
 pub(crate) use paths::has_extension;
 pub use paths::{fits, may_be_same, may_hold_settings};
@@ -66,7 +68,7 @@ pub use requests::{Envelope, Request};
 pub use run_options::DockerRun;
 pub use scram::{ScramUser, formatted_users};
 pub use unit::{script as unit_script, settings as unit_lines};
-pub use wrapper::{bare as without_wrappers, called_script, is_shell};
+pub use wrapper::{bare as without_wrappers, called_script, entered_container, is_shell};
 pub use writes::Created;
 
 use std::ops::Range;
@@ -125,6 +127,8 @@ pub struct Command {
     substitutions: u32,
     /// See [`subshells_of`].
     subshells: Vec<u32>,
+    /// See [`branches_of`].
+    branches: Vec<Branch>,
     /// It only shows text to a person.
     is_message: bool,
     /// Those of its words that make up the commands which it starts.
@@ -151,6 +155,15 @@ pub struct Command {
     pub(crate) forks: u32,
     /// In a systemd unit: the first sign in it that only a shell would understand.
     pub shell_sign: Option<Text>,
+}
+
+/// A part of a script that may or may not run.
+#[derive(Debug, Clone)]
+pub struct Branch {
+    /// Tells it from the other branches of its script.
+    pub number: u32,
+    /// The name of a function, or the patterns of a `case`.
+    pub name: Option<Arc<str>>,
 }
 
 /// Why a program of the user's was not followed.
@@ -506,6 +519,14 @@ pub fn function_of(command: &Command) -> Option<&str> {
 /// `( … )`, `$( … )`, `sh -c` and `ssh` start one. Its folder and its variables end with it.
 pub fn subshells_of(command: &Command) -> &[u32] {
     &command.subshells
+}
+
+/// The undecided branches around a command, the innermost last.
+///
+/// These are the parts of `if` and `case`, what follows a test or `||`, the rest of a function that may have returned, and the
+/// definition of a function. Unlike [`Command::is_conditional`], this leaves out loops and `git pull && …`, which normally do run.
+pub fn branches_of(command: &Command) -> &[Branch] {
+    &command.branches
 }
 
 /// Whether a command is `test`, in one of its spellings.

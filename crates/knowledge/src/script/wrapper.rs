@@ -66,6 +66,14 @@ pub fn called_script(command: &Command) -> Option<&Text> {
     }
 }
 
+/// The container, service or pod in which `exec` or `run` runs another command. For `docker run` without a name, it is the image.
+pub fn entered_container(command: &Command) -> Option<Text> {
+    match inner(&command.words) {
+        Inner::Words { host, .. } => host,
+        Inner::Nothing | Inner::Script { .. } => None,
+    }
+}
+
 /// The arguments of a shell.
 struct ShellCall<'w> {
     /// The options of one letter that it turns on.

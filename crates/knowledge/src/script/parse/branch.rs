@@ -71,6 +71,7 @@ impl Parser<'_, '_, '_> {
 
     /// `a|b*)`
     pub(super) fn ends_pattern(&mut self, written: &str) {
+        self.state.name_branch(written);
         let subject = self.choice().and_then(|choice| choice.subject.clone());
         let subject = subject.filter(|subject| self.state.spend(subject.len() * written.len()));
         self.begins_branch(subject.and_then(|subject| matches_any(written, &subject)));

@@ -69,8 +69,9 @@ impl Parser<'_, '_, '_> {
     /// `{` of a function. If all of its callers are in sight, only the calls count.
     pub(super) fn begins_function(&mut self, name: String) {
         self.state.calls.define(&name);
-        self.repeats.open.push((name, self.at, self.state.script.commands.len()));
         self.state.open(Kind::Function);
+        self.state.name_branch(&name);
+        self.repeats.open.push((name, self.at, self.state.script.commands.len()));
         if self.state.repeats() && self.state.files.is_some() {
             self.state.decide(Some(false));
         }

@@ -43,6 +43,9 @@ impl Parser<'_, '_, '_> {
         let was_tail = self.state.top() == Some(Kind::Tail);
         let is_first = !was_tail && self.state.top() != Some(Kind::Chain) && self.state.repeats();
         let guard = self.state.scopes.last().filter(|_| was_tail).and_then(|tail| tail.guard);
+        // `test && a && b` is one branch.
+        let branch = self.state.scopes.last().filter(|_| was_tail && is_and).map(|tail| tail.branch.number);
+        let is_choice = last.is_none_or(|(at, _)| self.is_only_variable(at));
         let was_and = std::mem::replace(&mut self.repeats.was_and, is_and);
         let is_negated = self.is_negated;
         if !is_and {
@@ -69,7 +72,20 @@ impl Parser<'_, '_, '_> {
             _ if self.state.top() == Some(Kind::Chain) || outcome == Outcome::Succeeds => {}
             _ => self.state.open(Kind::Chain),
         }
+        match self.state.scopes.last_mut() {
+            Some(tail) if tail.kind == Kind::Tail => {
+                tail.branch.number = branch.unwrap_or(tail.branch.number)
+            }
+            Some(chain) if chain.kind == Kind::Chain => chain.is_choice |= is_choice && runs.is_none(),
+            _ => {}
+        }
         (self.is_continued, self.is_negated) = (true, false);
+    }
+
+    /// Is the command with this number a single unknown word, such as `$RESET`?
+    fn is_only_variable(&self, at: usize) -> bool {
+        let words = self.state.script.commands.get(at).map(|command| command.words.as_slice());
+        matches!(words, Some([only]) if only.text.slice().is_all_hole())
     }
 
     /// Ends the commands that `&&` and `||` have joined.

@@ -696,6 +696,9 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
         if let Some(kind) = opens {
             self.state.open(kind);
         }
+        if let Some(scope) = self.state.scopes.last_mut().filter(|_| matches!(name, "if" | "then")) {
+            scope.is_in_test = name == "if";
+        }
         match name {
             "do" => self.begins_body(),
             "if" | "case" => self.begins_choice(),

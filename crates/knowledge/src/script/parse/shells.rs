@@ -88,6 +88,8 @@ impl State<'_> {
     pub(super) fn in_new_shell(&mut self, text: Slice<'_>, shell: NewShell, depth: u32) {
         let (first, is_conditional) = (self.script.commands.len(), self.is_conditional());
         let is_repeated = self.is_repeated();
+        let branches = self.branches();
+        let outer_branches = replace(&mut self.outer_branches, branches);
 
         // With very many variables, copying them alone would take long.
         let sees = if self.variables.len() + self.touched.len() < 1000 { shell.sees } else { Sees::Nothing };
@@ -129,6 +131,7 @@ impl State<'_> {
 
         self.substitution.0 = substitution;
         self.may_be_dash = outer_may_be_dash;
+        self.outer_branches = outer_branches;
         self.hosts.truncate(hosts);
         self.assigned.truncate(assigned);
         (self.variables, self.has_no_others, self.first_exit) = (variables, has_no_others, exit);

@@ -10,7 +10,8 @@ use crate::script::effect::{Effect, effects};
 use crate::script::environment::{Environment, may_be_given};
 use crate::script::wrapper::{Inner, inner, is_name};
 use crate::script::{
-    Command, FolderCopy, Input, LoopTest, Output, Script, ScriptFiles, Shell, Word, fits, folder_copies,
+    Branch, Command, FolderCopy, Input, LoopTest, Output, Script, ScriptFiles, Shell, Word, fits,
+    folder_copies,
 };
 use reading::sort::Order as _;
 use reading::source::{Span, path};
@@ -22,6 +23,9 @@ use std::rc::Rc;
 
 /// The longest value of a variable that is expanded, in bytes.
 const MAX_VALUE: usize = 4096;
+
+/// How many scopes are searched for the branches of a command, so that deep nesting costs no more than its length.
+const MOST_SCOPES: usize = 32;
 
 /// How many characters are read again, and variables copied, before the parser gives up repeating commands.
 const WORK: usize = 2_000_000;
@@ -109,6 +113,12 @@ pub(super) enum Kind {
 
 pub(super) struct Scope {
     pub(super) kind: Kind,
+    /// Only counts while it is undecided whether the scope runs.
+    pub(super) branch: Branch,
+    /// It is an `if` whose test is being read. That test runs in any case.
+    pub(super) is_in_test: bool,
+    /// It is a chain whose rest depends on a variable or a function, as in `$RESET && …`.
+    pub(super) is_choice: bool,
     /// Where the variables that are set inside begin in [`State::assigned`].
     pub(super) first_assigned: usize,
     /// A scope around it may not run.
@@ -139,6 +149,10 @@ pub(super) struct State<'f> {
     pub(super) subshells: Vec<u32>,
     /// How many have been opened.
     subshell_count: u32,
+    /// How many scopes have been opened.
+    scope_count: u32,
+    /// The branches around the command that has started the current shell.
+    pub(super) outer_branches: Vec<Branch>,
     /// How many of these scripts are being read.
     pub(super) open_files: u32,
     /// Those that have had their first pass.
@@ -286,6 +300,22 @@ impl State<'_> {
         })
     }
 
+    /// See [`crate::script::branches_of`].
+    pub(super) fn branches(&self) -> Vec<Branch> {
+        let is_undecided = |scope: &&Scope| {
+            let is_branch = matches!(scope.kind, Kind::Branch | Kind::Case | Kind::Tail | Kind::Function);
+            scope.may_be_left || scope.is_choice || is_branch && !scope.runs && !scope.is_in_test
+        };
+        let own = self.scopes.iter().take(MOST_SCOPES).filter(is_undecided).map(|scope| &scope.branch);
+        self.outer_branches.iter().chain(own).cloned().collect()
+    }
+
+    pub(super) fn name_branch(&mut self, name: &str) {
+        if let Some(scope) = self.scopes.last_mut() {
+            scope.branch.name = Some(name.into());
+        }
+    }
+
     /// Does a command at this point certainly not run?
     pub(super) fn is_dead(&self) -> bool {
         self.scopes.last().is_some_and(|scope| scope.is_dead)
@@ -347,8 +377,12 @@ impl State<'_> {
             self.subshells.push(self.subshell_count);
         }
         self.work = self.work.saturating_sub(self.scopes.len());
+        self.scope_count += 1;
         self.scopes.push(Scope {
             kind,
+            branch: Branch { number: self.scope_count, name: None },
+            is_in_test: false,
+            is_choice: false,
             first_assigned: self.assigned.len(),
             is_in_doubt: self.is_conditional(),
             is_repeated: self.is_repeated() || matches!(kind, Kind::Loop | Kind::Round),
@@ -657,6 +691,7 @@ impl State<'_> {
             output,
             substitutions: self.substitutions,
             subshells: self.subshells.iter().take(MAX_DEPTH as usize).copied().collect(),
+            branches: self.branches(),
             shell_sign: None,
             delegates: false,
             is_needed: self.ends_on_failure,
