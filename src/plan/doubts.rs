@@ -13,7 +13,7 @@ use engine::change::ClusterChange;
 use engine::cluster::applied::Applied;
 use engine::cluster::inputs::File;
 use engine::cluster::{Model, Origin, Tool, deployer};
-use engine::diagnostic::mask;
+use engine::diagnostic::{Code, mask};
 use engine::subject::Subject;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Role, role_of};
@@ -130,10 +130,14 @@ pub(super) fn about_files<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> Ve
     lines
 }
 
-/// A line for each new command with which a container deletes topics or records. Applying the files runs it.
+/// A line for each new command with which a container deletes topics or records, unless KL974 reports it. Applying the
+/// files runs it.
 pub(super) fn about_tools(before: &Snapshot<'_>, after: &Snapshot<'_>) -> Vec<String> {
     let earlier: HashSet<&str> = deleting(before.model).map(|tool| tool.call.task.as_str()).collect();
     let new = deleting(after.model).filter(|tool| !earlier.contains(tool.call.task.as_str()));
+    let findings = after.report.diagnostics.iter().filter(|finding| finding.code == Code::KL974);
+    let new =
+        new.filter(|tool| !findings.clone().any(|finding| tool.call.span.contains(finding.primary.span)));
     let places = BTreeSet::from_iter(new.map(|tool| Place::of(after.sources(), tool.call.span)));
     places
         .iter()

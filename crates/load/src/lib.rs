@@ -52,6 +52,7 @@ mod test_data;
 mod size_limits;
 
 mod deploy_effects;
+mod deploys;
 
 mod node_inputs;
 

@@ -6,7 +6,7 @@ use crate::saved_nodes::Homes;
 use crate::shared::names::Names;
 use crate::shared::prelude::*;
 use crate::{
-    application, commands, container, deploy_effects, discover, doubts, example_variables, group,
+    application, commands, container, deploy_effects, deploys, discover, doubts, example_variables, group,
     hole_sources, host, node_inputs, overlooked_nodes, partial_input, project_names, referenced_paths,
     release, saved_state, select, setup_scripts, size_limits, start_environments, test_data,
     unknown_variables, unread,
@@ -110,8 +110,8 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     if options.is_compared {
         hole_sources::add(&reader.sources, &mut model);
         let on_hosts = project_names::add(&reader, &mut model, &clusters, &found.files);
-        platform::launch::add_deploys(&mut reader, &mut model, &on_hosts);
         deploy_effects::collect(&reader, &mut model, &manifests.objects);
+        deploys::add(&mut reader, &mut model, &found.files, &on_hosts);
     }
     // The commands that start a project on a host are only known once it has its name.
     start_environments::add(&reader, &mut model);

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::deploy::Deploy;
 use reading::source::Span;
 use reading::text::Text;
 
@@ -16,6 +17,8 @@ pub struct Handling {
     pub erasure: Option<Erasure>,
     /// The same among the commands of its container and its init containers, before Kafka starts.
     pub erasure_at_start: Option<Erasure>,
+    /// The scripts, units, targets and jobs that deploy the node, with the data that each of them deletes.
+    pub deploys: Vec<Deploy>,
     /// The places of the scripts and units whose commands were followed.
     pub scripts: Vec<Span>,
     /// A digest of their code, without comments and messages.

@@ -16,8 +16,6 @@ pub struct Launch {
     pub own_commands: Vec<Span>,
     /// Each `docker compose up` of its files. Only collected when two revisions are compared.
     pub starts: Vec<Start>,
-    /// The routines that deploy it. Only collected then, too.
-    pub deploys: Vec<Deploy>,
 }
 
 /// The options that choose the disks of a project. They may have holes.
@@ -49,30 +47,6 @@ pub struct Start {
     pub unread: Vec<String>,
     /// What it mounts.
     pub disks: Arc<Disks>,
-}
-
-/// A routine that leaves the project running, and is neither a test nor a reset.
-#[derive(Debug, Clone)]
-pub struct Deploy {
-    /// Its file, and its name in there.
-    pub routine: String,
-    /// It is a unit, or its name says that it deploys.
-    pub is_evident: bool,
-    /// How often it has `up`.
-    pub starts: usize,
-    /// A `down -v` before one of those.
-    pub removal: Option<Removal>,
-}
-
-/// A `docker compose down -v`.
-#[derive(Debug, Clone)]
-pub struct Removal {
-    /// The option.
-    pub place: Span,
-    /// The services that it names; none for all.
-    pub services: Vec<String>,
-    /// It is in a branch or a function, together with its `up`.
-    pub is_conditional: bool,
 }
 
 /// A `docker stack deploy`.

@@ -16,6 +16,7 @@ pub mod connections;
 mod connector;
 pub mod container_files;
 pub mod deletions;
+pub mod deploy;
 pub mod deployer;
 mod deployment;
 pub mod doubts;

@@ -7,6 +7,7 @@ mod adoption;
 mod cli;
 mod compose_commands;
 mod data_locations;
+mod deleting_commands;
 mod dynamic_quorum;
 mod ephemeral_data;
 mod fail_on;
@@ -50,6 +51,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     let mut trials = Vec::new();
     trials.extend(dynamic_quorum::trials());
     trials.extend(compose_commands::trials());
+    trials.extend(deleting_commands::trials());
     trials.extend(start_proof::trials());
     trials.extend(reviewed_edits::trials());
     trials.extend(start_variables::trials());

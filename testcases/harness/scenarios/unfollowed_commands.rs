@@ -17,7 +17,7 @@ const DISK: &str = "services:\n  kafka:\n    volumes: ['/mnt/fast:/var/lib/kafka
 type Edit = (&'static str, &'static str, usize);
 
 const WITH_VOLUME: &[Edit] = &[
-    ("Jenkinsfile", "sh 'make'\n«¦sh 'DC down -v'»\nsh 'DC up -d'", 2),
+    ("Jenkinsfile", "sh 'make'\n«¦sh 'DC down -v'»", 2),
     ("ci/Jenkinsfile", "def c = 'DC'\nsh \"${c} down«¦ -v»\"", 2),
     ("Jenkinsfile", "sh '''DC down \\\n --timeout 5 «¦-v»'''", 2),
     ("Jenkinsfile", "«sh 'DC stop'\nsh 'DC up'¦sh 'DC up'\nsh 'DC stop'»", 1),

@@ -156,7 +156,7 @@ fn steps(job: &Routine) -> Vec<Vec<Text>> {
             all.push(std::mem::take(&mut together));
         }
         let lines = shell.steps.iter().filter_map(|step| step.lines());
-        if shell.is_optional {
+        if shell.is_optional() {
             all.push(lines.collect());
         } else {
             together.extend(lines);

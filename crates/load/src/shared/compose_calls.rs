@@ -62,6 +62,14 @@ pub(crate) struct Handover {
     pub(crate) is_conditional: bool,
 }
 
+impl Handover {
+    /// The value of `COMPOSE_PROJECT_NAME`.
+    pub(crate) fn project_name(&self) -> Option<&Text> {
+        let mut layers = [&self.exports, &self.inherited].into_iter();
+        layers.find_map(|exports| Some(&exports.variables.get(PROJECT_NAME)?.last()?.value))
+    }
+}
+
 /// One call of Compose, or of `docker stack deploy`.
 pub(crate) struct ComposeCall {
     pub(crate) handover: Handover,
@@ -111,18 +119,7 @@ impl RoutineCalls {
         loader: &Loader<'_>,
         budget: &Budget,
     ) -> RoutineCalls {
-        let (sources, (actions, series, originals)) = (loader.sources, Default::default());
-        let mut search = Search {
-            sources,
-            routine,
-            around,
-            loader,
-            budget,
-            actions,
-            series,
-            originals,
-            switches_context: false,
-        };
+        let mut search = Search::new(routine, around, loader, budget);
         search.add_prerequisites();
         for shell in &routine.shells {
             for command in resolved::commands_as_called(shell, budget).take_while(|_| budget.spend(1)) {
@@ -149,7 +146,8 @@ impl RoutineCalls {
     }
 }
 
-struct Search<'s, 'l> {
+/// Reads the commands of one routine, in their order.
+pub(crate) struct Search<'s, 'l> {
     sources: &'l Sources,
     routine: &'s Routine,
     around: &'s Surroundings,
@@ -167,7 +165,33 @@ struct Search<'s, 'l> {
 /// The name, the files, the folder and the hosts of a project, as a command has them.
 type ProjectKey = (Option<String>, Vec<String>, String, Vec<String>);
 
-impl Search<'_, '_> {
+impl<'s, 'l> Search<'s, 'l> {
+    pub(crate) fn new(
+        routine: &'s Routine,
+        around: &'s Surroundings,
+        loader: &'s Loader<'l>,
+        budget: &'s Budget,
+    ) -> Self {
+        let (sources, (actions, series, originals)) = (loader.sources, Default::default());
+        Search {
+            sources,
+            routine,
+            around,
+            loader,
+            budget,
+            actions,
+            series,
+            originals,
+            switches_context: false,
+        }
+    }
+
+    /// The actions of the next command.
+    pub(crate) fn actions_of(&mut self, shell: &Shell, resolved: &ResolvedCommand<'_>) -> Vec<Action> {
+        self.add(shell, resolved);
+        std::mem::take(&mut self.actions)
+    }
+
     /// make passes the variables of a target on to its prerequisites.
     fn add_prerequisites(&mut self) {
         for target in &self.routine.needs {
@@ -216,7 +240,7 @@ impl Search<'_, '_> {
     }
 
     /// The folders of the repository that a command may run in, the likeliest first.
-    fn folders(&self, resolved: &ResolvedCommand<'_>) -> Vec<String> {
+    pub(crate) fn folders(&self, resolved: &ResolvedCommand<'_>) -> Vec<String> {
         let file = self.sources.name(self.routine.file);
         let original = self.originals.get(&resolved.folder.path).filter(|from| !from.has_hole());
         let copied = original.map(|from| Folder::default().enter(from).candidates(file)).unwrap_or_default();
@@ -294,7 +318,12 @@ impl Search<'_, '_> {
         folders.map(|folder| path::child(&folder, ".env")).collect()
     }
 
-    fn compose_call(&mut self, shell: &Shell, resolved: &ResolvedCommand<'_>) -> Option<ComposeCall> {
+    /// The call, if the command runs Compose.
+    pub(crate) fn compose_call(
+        &mut self,
+        shell: &Shell,
+        resolved: &ResolvedCommand<'_>,
+    ) -> Option<ComposeCall> {
         let mut words = resolved.bare.texts();
         let is_in_variable = self.runs_variable(resolved, "COMPOSE");
         if is_in_variable {
@@ -415,8 +444,7 @@ fn project_name(line: &CommandLine<'_>, handover: &Handover, is_in_variable: boo
     if is_in_variable {
         return Some(HOLE.to_string());
     }
-    let mut layers = [&handover.exports, &handover.inherited].into_iter();
-    layers.find_map(|exports| Some(exports.variables.get(PROJECT_NAME)?.last()?.value.to_string()))
+    handover.project_name().map(Text::to_string)
 }
 
 /// Gives `command`, which is written at `span`, the values that are known.

@@ -36,10 +36,12 @@ pub(crate) struct Routine {
 pub(crate) struct Shell {
     pub(crate) origin: Origin,
     pub(crate) folder: String,
-    /// It only runs under a condition of its pipeline.
-    pub(crate) is_optional: bool,
+    /// The conditions of its pipeline under which it runs, as they are written, the innermost last.
+    pub(crate) conditions: Vec<Rc<str>>,
     /// An action such as `appleboy/ssh-action` runs it on a `host`.
     pub(crate) is_remote: bool,
+    /// It is in a stage for tests, while its routine as a whole is no test.
+    pub(crate) is_test: bool,
     pub(crate) steps: Vec<Rc<Step>>,
 }
 
@@ -52,7 +54,12 @@ pub(crate) struct Step {
 }
 
 impl Step {
-    fn of(script: impl Into<Arc<Script>>) -> Rc<Step> {
+    /// A step with the text of a script.
+    pub(crate) fn of_text(text: Text) -> Rc<Step> {
+        Rc::new(Step { items: vec![text], has_lines: true, parsed: OnceCell::new() })
+    }
+
+    pub(crate) fn of(script: impl Into<Arc<Script>>) -> Rc<Step> {
         Rc::new(Step { items: Vec::new(), has_lines: true, parsed: OnceCell::from(script.into()) })
     }
 
@@ -102,6 +109,11 @@ impl Shell {
         Shell { origin, ..self.clone() }
     }
 
+    /// Does it only run under a condition of its pipeline?
+    pub(crate) fn is_optional(&self) -> bool {
+        !self.conditions.is_empty()
+    }
+
     pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
         self.steps.iter().flat_map(|step| &step.script().commands)
     }
@@ -133,19 +145,19 @@ const WORDS: [(Purpose, &[&str]); 3] = [
 const FOR_TRIALS: [&str; 6] = ["build", "check", "ci", "demo", "lint", "verify"];
 
 impl Purpose {
-    fn of(name: &str) -> Option<Purpose> {
+    pub(crate) fn of(name: &str) -> Option<Purpose> {
         let (purpose, _) = WORDS.iter().find(|(_, words)| has_word(name, words))?;
         Some(*purpose)
     }
 }
 
-fn has_word(name: &str, words: &[&str]) -> bool {
+pub(crate) fn has_word(name: &str, words: &[&str]) -> bool {
     name.to_ascii_lowercase().split(|c: char| !c.is_ascii_alphanumeric()).any(|word| words.contains(&word))
 }
 
 impl Routine {
     /// It has the `usual` purpose if neither its name nor that of its file says another.
-    fn new(sources: &Sources, file: FileId, name: &str, usual: Purpose) -> Routine {
+    pub(crate) fn new(sources: &Sources, file: FileId, name: &str, usual: Purpose) -> Routine {
         let of_file = Purpose::of(path::file_name(sources.name(file)));
         let purpose = Purpose::of(name).or(of_file).unwrap_or(usual);
         let place = Span::new(file, 0..sources.file(file).bytes().len());
@@ -272,7 +284,7 @@ pub(super) fn in_yaml(sources: &Sources, tree: &Tree) -> Vec<Routine> {
 }
 
 /// Do the containers of a job end with it?
-fn has_own_docker(tree: &Tree, job: NodeId) -> bool {
+pub(crate) fn has_own_docker(tree: &Tree, job: NodeId) -> bool {
     let has = |top: NodeId, words: &[&str]| {
         nodes_below(tree, vec![top]).any(|node| tree.str(node).is_some_and(|text| contains_any(text, words)))
     };
@@ -309,8 +321,10 @@ impl Steps<'_> {
                 continue;
             }
 
+            let condition = at(tree, node, &["if"]).filter(|_| node != top);
+            let condition = condition.map(|value| Rc::from(tree.str(value).unwrap_or_default()));
             let shell = Shell {
-                is_optional: outer.is_optional || node != top && tree.get(node, "if").is_some(),
+                conditions: outer.conditions.iter().cloned().chain(condition).collect(),
                 is_remote: tree.get(node, "host").is_some(),
                 ..inside(tree, node, &outer)
             };

@@ -120,6 +120,35 @@ pub fn may_be_report(file: &str) -> bool {
         && !is_among(stem, &["", "readme", "dockerfile", "containerfile"])
 }
 
+/// The program that runs the commands in a file.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Runner {
+    /// For a makefile.
+    Make,
+    /// For a justfile.
+    Just,
+    /// For a Taskfile.
+    Task,
+    /// npm, Yarn or pnpm, for `package.json`.
+    Npm,
+    /// For a Jenkinsfile.
+    Jenkins,
+}
+
+/// The program that a file with this name is for.
+pub fn runner_of(file: &str) -> Option<Runner> {
+    let name = path::file_name(file);
+    let is_jenkinsfile = name.split(['.', '-', '_']).any(|word| word.eq_ignore_ascii_case("jenkinsfile"));
+    match name {
+        "package.json" => Some(Runner::Npm),
+        "justfile" | "Justfile" | ".justfile" => Some(Runner::Just),
+        _ if crate::source::is_makefile(name) => Some(Runner::Make),
+        _ if is_yaml(name) => name.to_ascii_lowercase().starts_with("taskfile.").then_some(Runner::Task),
+        _ if is_jenkinsfile && extension(name) != "md" => Some(Runner::Jenkins),
+        _ => None,
+    }
+}
+
 /// Does the name end in an extension that says nothing about the format?
 pub fn has_plain_extension(name: &str) -> bool {
     is_among(extension(name), &["conf", "cfg", "config", "cnf", "ini", "txt", "props", "prop"])

@@ -25,7 +25,12 @@ fn signs_of_language(file: &File) -> Option<Signs> {
         "xml" | "csproj" | "md" => MARKUP,
         "config" if start.starts_with(b"<") => MARKUP,
         "mod" | "jaas" | "alloy" | "bicep" | "cue" | "jsonnet" | "libsonnet" | "sbt" => SLASHES,
-        _ if by_name::is_source(name) || name.starts_with("Jenkinsfile") || is_jaas(file) => SLASHES,
+        _ if by_name::is_source(name)
+            || by_name::runner_of(name) == Some(by_name::Runner::Jenkins)
+            || is_jaas(file) =>
+        {
+            SLASHES
+        }
         _ if start.strip_prefix(b"{").is_some_and(|rest| rest.trim_ascii().starts_with(b"\"")) => {
             return (role_of(name) == Some(Role::Yaml)).then_some(HASH);
         }
@@ -109,12 +114,12 @@ pub fn fits(file: &File, at: usize) -> bool {
         return false;
     }
 
-    // In a block of YAML it is a part of the value, so it would change a command and replace its container.
+    // In a block of YAML it is a part of the value, so it would change a command and replace its container. A pipeline has no such container.
     let line = after.trim_start_matches(' ');
     if role_of(name) == Some(Role::Yaml)
         && let Some(sign) = block_sign(before.as_bytes(), after.len() - line.len())
     {
-        return sign == b'|' && is_property(line);
+        return sign == b'|' && (is_property(line) || by_name::has_commands(file.name()));
     }
     if role_of(name).is_some_and(|role| role != Role::Lookalike) || by_name::is_shell(file) {
         return true;

@@ -5,11 +5,10 @@ use crate::shared::prelude::*;
 use model::Platform;
 use model::launch::StartOptions;
 use reading::compose;
-use reading::text::Holes as _;
 
 /// A project is known by its first file.
 #[derive(Default)]
-pub(super) struct Projects {
+pub(crate) struct Projects {
     by_file: HashMap<String, FileId>,
     /// Those that Compose finds by itself.
     by_folder: HashMap<String, FileId>,
@@ -19,7 +18,7 @@ pub(super) struct Projects {
 pub(super) struct Call {
     pub(super) project: FileId,
     pub(super) verb: Verb,
-    /// The word to point at.
+    /// The verb.
     pub(super) place: Span,
     pub(super) options: StartOptions,
     /// These options, as the command has them.
@@ -31,12 +30,10 @@ pub(super) struct Call {
 pub(super) enum Verb {
     Up,
     Down,
-    /// `down -v`, for these services or else for all.
-    RemoveVolumes(Vec<String>),
 }
 
 impl Projects {
-    pub(super) fn of(sources: &Sources, model: &Model) -> Projects {
+    pub(crate) fn of(sources: &Sources, model: &Model) -> Projects {
         let mut projects = Projects::default();
         for project in model.deployments.iter().filter(|one| matches!(one.platform, Platform::Compose)) {
             project.files.first().into_iter().for_each(|first| projects.add(sources, project, *first));
@@ -57,9 +54,13 @@ impl Projects {
 
     /// The call for the project in whose folder it runs, or whose files it names.
     pub(super) fn call(&self, call: &ComposeCall) -> Option<Call> {
-        let mut folders = call.command.folders.iter();
-        let (project, folder) = folders.find_map(|folder| Some((self.find(folder, call)?, folder)))?;
+        let (project, folder) = self.locate(call)?;
         Call::new(call, project, folder)
+    }
+
+    /// The first file of the project of a call, and the folder of the repository in which the call runs.
+    pub(crate) fn locate<'c>(&self, call: &'c ComposeCall) -> Option<(FileId, &'c str)> {
+        call.command.folders.iter().find_map(|folder| Some((self.find(folder, call)?, folder.as_str())))
     }
 
     fn find(&self, folder: &str, call: &ComposeCall) -> Option<FileId> {
@@ -87,10 +88,10 @@ impl Projects {
 
 impl Call {
     /// `None` unless it is `up` or `down`. It runs in `folder`.
-    pub(super) fn new(call: &ComposeCall, project: FileId, folder: &str) -> Option<Call> {
-        let (verb, place) = match call.verb.as_str() {
-            "up" => (Verb::Up, call.handover.place),
-            "down" => down(call),
+    fn new(call: &ComposeCall, project: FileId, folder: &str) -> Option<Call> {
+        let verb = match call.verb.as_str() {
+            "up" => Verb::Up,
+            "down" => Verb::Down,
             _ => return None,
         };
         let mut written = Vec::from_iter(call.project_name.iter().map(|name| format!("-p {name}")));
@@ -100,25 +101,10 @@ impl Call {
         Some(Call {
             project,
             verb,
-            place,
+            place: call.handover.place,
             options: StartOptions { name: call.project_name.clone(), env_files },
             written: written.join(" "),
             is_conditional: call.handover.is_conditional,
         })
     }
-}
-
-/// What a `down` does, and the word that says so.
-fn down(call: &ComposeCall) -> (Verb, Span) {
-    let (mut option, mut services) = (None, Vec::new());
-    let mut words = call.arguments.iter();
-    while let Some(word) = words.next() {
-        match word.text.as_str() {
-            "-v" | "--volumes" | "--volumes=true" => option = Some(word.span),
-            "-t" | "--timeout" | "--rmi" => _ = words.next(),
-            other if other.starts_with('-') || other.has_hole() => {}
-            service => services.push(service.to_owned()),
-        }
-    }
-    option.map_or((Verb::Down, call.handover.place), |place| (Verb::RemoveVolumes(services), place))
 }

@@ -1,6 +1,5 @@
 //! Makes the [list of calls](crate::shared::compose_calls), before any project is known.
 
-use super::deploys::NOT_FOLLOWED;
 use crate::shared::compose_calls::{ComposeCall, RoutineCalls};
 use crate::shared::dotenv_loaders::DotenvLoaders;
 use crate::shared::prelude::*;
@@ -11,6 +10,9 @@ use crate::shared::routines::Routine;
 use reading::budget::{Budget, beyond};
 use reading::compose;
 use reading::source::is_makefile;
+
+/// What a gap says, before the limit, if the budget ends the search.
+pub(super) const NOT_FOLLOWED: &str = "not all `docker compose` commands were analysed";
 
 /// A file needs one of these words to start Compose.
 const OF_COMPOSE: [&str; 3] = ["compose", "COMPOSE", "stack deploy"];
@@ -81,7 +83,8 @@ fn calls_in(
     loader: &Loader<'_>,
     budget: &Budget,
 ) -> Vec<RoutineCalls> {
-    let (around, routines) = (surroundings(reader, candidate, file), reader.routines(candidate.role, file));
+    let (around, routines) =
+        (surroundings(reader, candidate.role, file), reader.routines(candidate.role, file));
     let parsed = routines.iter().filter(|routine| is_worth_parsing(reader, candidate.role, routine));
     parsed.map(|routine| RoutineCalls::read(routine, &around, loader, budget)).collect()
 }
@@ -126,10 +129,13 @@ fn is_worth_parsing(reader: &Reader<'_>, role: Role, routine: &Routine) -> bool 
         && (is_needed || steps.any(|step| step.mentions(&OF_COMPOSE) || step.mentions(&OF_CALLERS)))
 }
 
-fn surroundings(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Surroundings {
-    match candidate.role {
+/// The variables that the commands in a file inherit from it.
+pub(crate) fn surroundings(reader: &Reader<'_>, role: Role, file: FileId) -> Surroundings {
+    match role {
         Role::Yaml => Surroundings::of_pipeline(reader.yaml(file)),
-        _ if is_makefile(&candidate.path) => Surroundings::Makefile(MakeExports::read(&reader.code(file))),
+        _ if is_makefile(reader.sources.name(file)) => {
+            Surroundings::Makefile(MakeExports::read(&reader.code(file)))
+        }
         _ => Surroundings::Plain,
     }
 }

@@ -1,20 +1,20 @@
 //! The calls of Compose in scripts, makefiles, units and pipelines: which files they start, and which disks their `-p` and `--env-file` choose.
 
 mod calls;
-mod deploys;
 mod list;
 mod reread;
 
-pub(crate) use deploys::add_deploys;
+pub(crate) use calls::Projects;
 pub(super) use list::list_calls;
+pub(crate) use list::surroundings;
 
 use std::rc::Rc;
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
 use crate::shared::routines::Routine;
-use calls::{Call, Projects, Verb};
-use deploys::{NOT_FOLLOWED, leave_running};
+use calls::{Call, Verb};
+use list::NOT_FOLLOWED;
 use model::file_note::FileNote;
 use model::launch::{Disks, Launch, Start, StartOptions};
 use model::stage::Stages;
@@ -141,6 +141,12 @@ fn ups_by_project<'r>(routines: &'r [Read<'r>]) -> HashMap<FileId, Vec<Up<'r>>> 
         }
     }
     ups
+}
+
+/// Do these calls for one project leave it running? A test takes it down in the end.
+fn leave_running(calls: &[&Call]) -> bool {
+    let last = calls.iter().rfind(|call| call.verb == Verb::Up || !call.is_conditional);
+    last.is_some_and(|call| call.verb == Verb::Up)
 }
 
 /// Those on which all commands agree. A command that is only added or removed does not move a cluster that

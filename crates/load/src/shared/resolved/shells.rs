@@ -40,7 +40,7 @@ impl ResolvedCommand<'_> {
 /// The commands of a shell, in their order.
 pub(crate) fn commands_of(shell: &Shell) -> impl Iterator<Item = ResolvedCommand<'_>> {
     let own = if shell.is_remote { Session::login() } else { Session::in_folder(&shell.folder) };
-    let mut shells = Shells::new(Session { is_conditional: shell.is_optional, ..own });
+    let mut shells = Shells::new(Session { is_conditional: shell.is_optional(), ..own });
     let commands = shell.steps.iter().flat_map(|step| step.script().commands.iter().enumerate());
     commands.map(move |(position, command)| {
         // Each step numbers its subshells anew.

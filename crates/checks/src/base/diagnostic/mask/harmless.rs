@@ -57,6 +57,7 @@ static SYNTAX: Words = LazyLock::new(|| {
      tar curl wget nc sh bash env sudo su runuser nohup timeout mount hostname envsubst java keytool openssl req x509 docker podman \
      docker-compose compose kubectl helm upgrade kustomize systemctl run up start stop install apt-get apk yum dnf kcat kafkacat cub dub format random-uuid \
      ufw firewall-cmd allow deny reject \
+     down prune system \
      from as arg copy add cmd cmd-shell entrypoint expose volume workdir user healthcheck eof unit service container ignore ignore-file \
      required requisite sufficient optional kafkaserver kafkaclient broker controller localhost plaintext ssl sasl_ssl sasl_plaintext \
      plain scram-sha-256 scram-sha-512 gssapi oauthbearer !reset !override -daemon -genkey -genkeypair -certreq -import -importcert \

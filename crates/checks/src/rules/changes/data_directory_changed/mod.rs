@@ -2,6 +2,7 @@
 
 mod declared_volume;
 mod options;
+mod project_option;
 mod variable_in_path;
 
 use super::advice::TO_MOVE;
@@ -26,7 +27,10 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     for pair in cx.pairs_with_data().filter(|pair| !repairs.has_wrong_disk(pair.new)) {
         match options::judge(cx, pair).or_else(|| declared_volume::judge(cx, pair)) {
             Some(finding) => of_commands.push(finding),
-            None => out.extend(judge(cx, pair)),
+            None => match judge(cx, pair) {
+                Some(finding) => out.push(finding),
+                None => of_commands.extend(project_option::judge(cx, pair)),
+            },
         }
     }
     out.extend(once_per_place(of_commands));

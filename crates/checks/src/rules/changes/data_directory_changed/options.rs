@@ -6,7 +6,6 @@ use crate::rules::changes::advice::TO_MOVE;
 use crate::rules::changes::undo::accept_if_new_place_has;
 use model::launch::{Launch, Start};
 use model::project_name::{NameSource, ProjectName};
-use reading::container::Mount;
 
 /// The end of a message that has the name of such a volume.
 pub(super) const GUESS: &str = " (the project's name is a guess)";
@@ -26,11 +25,7 @@ pub(super) fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<F
         }
         for mount in before.data_dirs(old).iter().filter(|dir| dir.may_last()).filter_map(|dir| dir.mount) {
             let key = (service.clone(), mount.path().to_owned());
-            let disks = was.disks.get(&key).cloned().zip(is.disks.get(&key).cloned());
-            let renamed = before
-                .deployment_of(old.process)
-                .and_then(|project| volumes_by_name(project, mount, was, is));
-            if let Some((from, to)) = renamed.or(disks)
+            if let (Some(from), Some(to)) = (was.disks.get(&key), is.disks.get(&key))
                 && from != to
             {
                 let guess =
@@ -43,19 +38,6 @@ pub(super) fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<F
         }
     }
     None
-}
-
-/// The volumes behind `mount` with each start, if both project names contain a variable, as in `-p shop-$STAGE`.
-fn volumes_by_name(project: &Deployment, mount: &Mount, was: &Start, is: &Start) -> Option<(String, String)> {
-    let MountSource::Volume(key) = &mount.source else { return None };
-    let volume = project.volume(key)?;
-    if volume.fixed_name.is_some() || volume.device.is_some() {
-        return None;
-    }
-    let (old_name, new_name) = (was.options.name.as_ref()?, is.options.name.as_ref()?);
-    let [old_holes, new_holes] = [old_name, new_name].map(|name| name.matches(HOLE).count());
-    (old_holes > 0 && old_holes == new_holes)
-        .then(|| (format!("the volume {old_name}_{key}"), format!("the volume {new_name}_{key}")))
 }
 
 /// Each earlier start that is gone, with the one that takes its place.

@@ -1,0 +1,277 @@
+//! Reduces the commands of one routine to its [steps](Step).
+
+use std::iter::repeat_n;
+use std::rc::Rc;
+
+use super::context::Context;
+use super::folders::{Container, HostDirectory, RemovedFolder, WorkingDirectory};
+use super::step::{Call, Effect, Found, Start, Step, place_of};
+use super::{branches, calls, docker, expand};
+use crate::platform::kubernetes::commands::Call as ToolCall;
+use crate::shared::compose_calls::{Action, Search};
+use crate::shared::delivery::digest;
+use crate::shared::prelude::*;
+use crate::shared::resolved::{self, ResolvedCommand, path_on_host};
+use crate::shared::routines::Shell;
+use knowledge::script::harm;
+use model::commands::Origin;
+use reading::text::HOLE;
+
+/// The container that `docker exec`, `docker run` or `kubectl exec` has entered.
+struct Entered {
+    container: Container,
+    /// The number of hosts around the command that enters it.
+    depth: usize,
+    machine: Vec<String>,
+    project_name: Option<String>,
+}
+
+struct StepReader<'r, 'c> {
+    cx: &'r Context<'c>,
+    search: Search<'r, 'c>,
+    /// The position of the routine in the catalog.
+    routine: usize,
+    file: FileId,
+    entered: Option<Entered>,
+    steps: Vec<Step>,
+}
+
+/// The steps of the routine at this position of the catalog. `arguments` are those of a script, if they are known.
+pub(super) fn steps_of(cx: &Context<'_>, position: usize, arguments: Option<&[Text]>) -> Vec<Step> {
+    let Some(entry) = cx.catalog.get(position) else { return Vec::new() };
+    let routine = expand::expanded(cx, &entry.routine, arguments);
+    let search = Search::new(&routine, &entry.around, &cx.loader, cx.budget);
+    let mut reader =
+        StepReader { cx, search, routine: position, file: routine.file, entered: None, steps: Vec::new() };
+
+    let mut calls = cx.catalog.implicit_calls(cx.reader, &routine).into_iter().peekable();
+    for (number, shell) in routine.shells.iter().enumerate() {
+        // Each script numbers its branches anew, but all targets of make are parts of one script.
+        let scripts = shell.steps.iter().enumerate().flat_map(|(at, step)| {
+            repeat_n((shell.origin != Origin::Target).then_some((number, at)), step.script().commands.len())
+        });
+        let mut previous = None;
+        for (script, resolved) in scripts.zip(resolved::commands_of(shell)).take_while(|_| cx.budget.spend(1))
+        {
+            let is_due = |(place, _): &(Span, Call)| {
+                *place == routine.place || place.end <= resolved.command.span.start
+            };
+            while let Some((place, call)) = calls.next_if(is_due) {
+                reader.add_implicit_call(place, call);
+            }
+            reader.add(shell, digest(script), &resolved, previous);
+            if !resolved.command.delegates {
+                previous = Some(resolved.command);
+            }
+        }
+    }
+    calls.for_each(|(place, call)| reader.add_implicit_call(place, call));
+    reader.steps
+}
+
+impl StepReader<'_, '_> {
+    fn add_implicit_call(&mut self, place: Span, call: Call) {
+        self.steps.push(Step {
+            effect: Rc::new(Effect::Call(call)),
+            place,
+            routine: self.routine,
+            machine: Vec::new(),
+            branches: Vec::new(),
+            is_conditional: false,
+            is_excused: false,
+            project_name: None,
+        });
+    }
+
+    /// `script` stands for the script that the command is in, and `previous` is the command before it.
+    fn add(
+        &mut self,
+        shell: &Shell,
+        script: u64,
+        resolved: &ResolvedCommand<'_>,
+        previous: Option<&Command>,
+    ) {
+        let command = resolved.command;
+        self.entered.take_if(|entered| command.hosts.len() <= entered.depth);
+        let mut project_name = self.entered.as_ref().and_then(|entered| entered.project_name.clone());
+        let found = match &self.entered {
+            Some(entered) => self.in_container(resolved, &entered.container),
+            None => self.on_host(shell, resolved, previous, &mut project_name),
+        };
+
+        for (effect, place) in found {
+            // The cluster that a test stage starts is thrown away.
+            if shell.is_test && matches!(effect, Effect::Start(_)) {
+                continue;
+            }
+            let is_excused =
+                shell.is_test || branches::is_in_reset(command) || self.is_optional_in_make(&effect, place);
+            let mut machine = match (&self.entered, &effect) {
+                (Some(entered), _) => entered.machine.clone(),
+                // `DOCKER_HOST` does not move a plain `rm` to that host.
+                (None, Effect::RemoveFolder(_)) => command.hosts.iter().map(Text::to_string).collect(),
+                (None, _) => resolved.hosts(),
+            };
+            if shell.is_remote {
+                machine.insert(0, HOLE.to_string());
+            }
+
+            self.steps.push(Step {
+                effect: Rc::new(effect),
+                place,
+                routine: self.routine,
+                machine,
+                branches: branches::of(&self.cx.reader.sources, shell, script, command, previous),
+                is_conditional: resolved.is_conditional,
+                is_excused,
+                project_name: project_name.clone(),
+            });
+        }
+    }
+
+    /// `down -v` and the calls of other targets count even behind an `ifdef`.
+    fn is_optional_in_make(&self, effect: &Effect, place: Span) -> bool {
+        let Some(entry) = self.cx.catalog.get(self.routine) else { return false };
+        effect.deletes_data()
+            && !matches!(effect, Effect::RemoveProjectVolumes(_))
+            && branches::is_in_make_conditional(&self.cx.reader.sources, &entry.routine, place)
+    }
+
+    /// For a command outside containers. Sets `project_name` if the command has one.
+    fn on_host(
+        &mut self,
+        shell: &Shell,
+        resolved: &ResolvedCommand<'_>,
+        previous: Option<&Command>,
+        project_name: &mut Option<String>,
+    ) -> Vec<Found> {
+        let (cx, command) = (self.cx, resolved.command);
+        let mut found = Vec::from_iter(self.start(resolved).map(|start| (start, command.span)));
+        if command.delegates {
+            self.entered = self.enter(shell, resolved);
+            return found;
+        }
+
+        for action in self.search.actions_of(shell, resolved) {
+            match action {
+                Action::Compose(call) => {
+                    project_name.clone_from(&call.project_name);
+                    return docker::of_compose(cx, &call, resolved.bare.arguments);
+                }
+                Action::Run(callee, handover) => {
+                    *project_name = handover.project_name().map(Text::to_string);
+                    let call = calls::of_callee(&cx.reader.sources, cx.catalog, self.file, &callee, command);
+                    found.extend(call.map(|call| (Effect::Call(call), command.span)));
+                }
+            }
+        }
+        for call in calls::of_task_runner(cx.catalog, command, || self.search.folders(resolved)) {
+            found.push((Effect::Call(call), command.span));
+        }
+        if command.program() == "trap" && self.may_tear_down(shell, command) {
+            found.push((Effect::TearDownLater, command.span));
+        }
+        found.extend(docker::of_engine(cx, command, previous));
+        found.extend(self.of_unit(resolved).into_iter().map(|effect| (effect, command.span)));
+        found.extend(self.of_topics(command, None));
+        for folder in harm::removed_folders(command) {
+            let removed =
+                RemovedFolder::on_host(&cx.reader.sources, folder.slice(), self.directory(resolved));
+            found.extend(removed.map(|removed| (Effect::RemoveFolder(removed), folder.place())));
+        }
+        found
+    }
+
+    fn in_container(&self, resolved: &ResolvedCommand<'_>, container: &Container) -> Vec<Found> {
+        let mut found = Vec::from_iter(self.of_topics(resolved.command, Some(container)));
+        for folder in harm::removed_folders(resolved.command) {
+            let path = path_on_host(&resolved.folder.path, folder.as_str());
+            let removed = RemovedFolder::in_container(&self.cx.reader.sources, &path, container);
+            found.extend(removed.map(|removed| (Effect::RemoveFolder(removed), folder.place())));
+        }
+        found
+    }
+
+    fn directory(&self, resolved: &ResolvedCommand<'_>) -> HostDirectory {
+        HostDirectory { path: resolved.folder.path.clone(), candidates: self.search.folders(resolved) }
+    }
+
+    /// The container in which a command runs another one.
+    fn enter(&mut self, shell: &Shell, resolved: &ResolvedCommand<'_>) -> Option<Entered> {
+        let (command, nodes) = (resolved.command, &self.cx.nodes);
+        let name = script::entered_container(command)?;
+        let call = self.search.compose_call(shell, resolved);
+        let (nodes, volumes) = match (&call, script::docker_run(command)) {
+            (Some(call), _) => (nodes.of_project(call, &[name.as_str()]), Vec::new()),
+            (None, Some(run)) => (nodes.started_by(command), run.volumes),
+            (None, None) => (nodes.in_containers(self.file, &[name.as_str()]), Vec::new()),
+        };
+        Some(Entered {
+            container: Container { nodes, volumes, started_in: self.directory(resolved) },
+            depth: command.hosts.len(),
+            machine: resolved.hosts(),
+            project_name: call.and_then(|call| call.project_name),
+        })
+    }
+
+    /// For `docker run`, `kafka-server-start`, and the commands of kubectl and Helm that replace pods.
+    fn start(&self, resolved: &ResolvedCommand<'_>) -> Option<Effect> {
+        let (cx, command) = (self.cx, resolved.command);
+        if script::docker_run(command).is_some() || script::starts_server(command) {
+            let in_repository = self.search.folders(resolved).into_iter().next()?;
+            let directory = Some(WorkingDirectory { path: resolved.folder.path.clone(), in_repository });
+            let nodes = cx.nodes.started_by(command);
+            return Some(Effect::Start(Start { nodes, is_compose: false, project: None, directory }));
+        }
+        let call = ToolCall::of(command, &["helm", "kubectl", "oc"])?;
+        let replaces_pods = matches!(call.verb, "apply" | "install" | "replace" | "upgrade")
+            || call.verb == "rollout" && command.has_word("restart");
+        replaces_pods.then(|| Effect::start(cx.nodes.near(self.file, |node| cx.model.is_pod(node))))
+    }
+
+    /// For `systemctl` and `service`.
+    fn of_unit(&self, resolved: &ResolvedCommand<'_>) -> Vec<Effect> {
+        let mut words = resolved.bare.texts();
+        words.retain(|word| !word.starts_with('-'));
+        let (verb, units) = match (resolved.bare.name(), words.as_slice()) {
+            ("systemctl", [_, "enable", units @ ..]) if resolved.command.has_word("--now") => {
+                ("start", units)
+            }
+            ("systemctl", [_, verb, units @ ..]) => (*verb, units),
+            ("service", [_, unit, verb]) => (*verb, std::slice::from_ref(unit)),
+            _ => return Vec::new(),
+        };
+
+        let mut effects = Vec::new();
+        for unit in units.iter().map(|unit| unit.trim_end_matches(".service")) {
+            let nodes = self.cx.nodes.of_unit(self.file, unit);
+            match verb {
+                "restart" | "start" => {
+                    effects.extend(self.cx.catalog.unit(unit).map(Call::without_arguments).map(Effect::Call));
+                    effects.push(Effect::start(nodes));
+                }
+                "stop" => effects.push(Effect::Stop(nodes)),
+                _ => {}
+            }
+        }
+        effects
+    }
+
+    fn of_topics(&self, command: &Command, container: Option<&Container>) -> Option<Found> {
+        if let Some(created) = script::create_topic(command) {
+            return Some((Effect::CreateTopic(created.name?.to_string()), command.span));
+        }
+        let deleted = script::delete_topic(command)?;
+        let nodes = self.cx.nodes.at_address(self.file, &deleted.bootstrap, container.map(|one| &one.nodes));
+        let place = place_of(&self.cx.reader.sources, &deleted.option);
+        Some((Effect::DeleteTopic(deleted.name.to_string(), nodes), place))
+    }
+
+    /// Does a `trap` run `down`, by itself or in a function that it names?
+    fn may_tear_down(&self, shell: &Shell, trap: &Command) -> bool {
+        let Some(handler) = trap.texts().nth(1) else { return false };
+        let mut in_handler = shell.commands().filter(|command| script::function_of(command) == Some(handler));
+        handler.contains(" down")
+            || self.cx.budget.spend(shell.commands().count()) && in_handler.any(|one| one.has_word("down"))
+    }
+}

@@ -1,0 +1,18 @@
+//! What all parts of the search for deploys share.
+
+use super::branches::CallsInBlocks;
+use super::catalog::Catalog;
+use super::nodes::NodeIndex;
+use crate::shared::prelude::*;
+use crate::shared::resolved::variables::Loader;
+use reading::budget::Budget;
+
+pub(super) struct Context<'c> {
+    pub(super) reader: &'c Reader<'c>,
+    pub(super) model: &'c Model,
+    pub(super) catalog: &'c Catalog,
+    pub(super) nodes: NodeIndex<'c>,
+    pub(super) in_blocks: CallsInBlocks<'c>,
+    pub(super) loader: Loader<'c>,
+    pub(super) budget: &'c Budget,
+}

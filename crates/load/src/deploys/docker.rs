@@ -1,0 +1,218 @@
+//! What the commands of Docker, Podman and Compose do to containers and volumes.
+
+use super::context::Context;
+use super::folders::WorkingDirectory;
+use super::step::{Effect, Found, Start, UnusedVolumes, place_of};
+use super::variables::Reference;
+use crate::shared::compose_calls::ComposeCall;
+use crate::shared::prelude::*;
+use crate::shared::resolved::BareCommand;
+use model::deploy::Project;
+use model::project_name::ProjectName;
+use reading::text::{HOLE, Holes as _};
+use script::Word;
+
+/// The options of the verbs in this file whose value is the next word.
+const WITH_VALUE: [&str; 5] = ["--filter", "--rmi", "--time", "--timeout", "-t"];
+
+/// With these options, `up` waits for a test and then stops the containers.
+const FOR_TESTS: [&str; 2] = ["--abort-on-container-exit", "--exit-code-from"];
+
+/// The words after a verb.
+#[derive(Clone, Copy)]
+struct Arguments<'c>(&'c [Word]);
+
+impl<'c> Arguments<'c> {
+    fn operands(self) -> Vec<&'c Word> {
+        let (mut words, mut operands) = (self.0.iter(), Vec::new());
+        while let Some(word) = words.next() {
+            match word.text.as_str() {
+                option if WITH_VALUE.contains(&option) => _ = words.next(),
+                option if option.starts_with('-') => {}
+                _ => operands.push(word),
+            }
+        }
+        operands
+    }
+
+    /// The operands that have no unknown part.
+    fn names(self) -> Vec<&'c str> {
+        self.operands().into_iter().filter_map(|word| word.text.known()).collect()
+    }
+
+    /// The word that turns on an option: `--all`, `--all=true`, `-a` or `-af`.
+    fn switch(self, long: &str, short: char) -> Option<&'c Word> {
+        self.0.iter().find(|word| match word.text.as_str().strip_prefix("--") {
+            Some(name) => name.strip_suffix("=true").unwrap_or(name) == long,
+            None => word.text.as_str().starts_with('-') && word.text.as_str().contains(short),
+        })
+    }
+
+    /// The values of `--filter`. They are also those of `-f`, unless that stands for `--force`.
+    fn filters(self) -> Vec<&'c str> {
+        let values = self.0.iter().map(|word| word.text.as_str());
+        let values = values.map(|word| word.strip_prefix("--filter=").unwrap_or(word));
+        values.filter(|word| !word.starts_with('-')).collect()
+    }
+
+    /// The volumes that a prune or a listing with these arguments selects. `None` if a filter may leave out those of a node.
+    fn selected_volumes(self) -> Option<UnusedVolumes> {
+        let mut selected = UnusedVolumes::default();
+        for filter in self.filters().into_iter().filter(|filter| *filter != "dangling=true") {
+            match filter.strip_prefix("name=") {
+                Some(part) => part.clone_into(&mut selected.part_of_name),
+                None => {
+                    selected.project =
+                        Some(filter.strip_prefix("label=com.docker.compose.project=")?.to_owned())
+                }
+            }
+        }
+        Some(selected)
+    }
+}
+
+pub(super) fn of_compose(cx: &Context<'_>, call: &ComposeCall, words: &[Word]) -> Vec<Found> {
+    let verb = Word { text: call.verb.clone(), span: call.handover.place, random_uuid: false };
+    let (arguments, place) = (Arguments(&call.arguments), place_of(&cx.reader.sources, &verb));
+    let nodes = cx.nodes.of_project(call, &if call.is_start() { Vec::new() } else { arguments.names() });
+    if nodes.is_empty() {
+        return Vec::new();
+    }
+
+    let mut found = Vec::new();
+    match call.verb.as_str() {
+        "deploy" | "restart" | "start" | "up" => {
+            let directory = cx.nodes.folder_of(call).map(|folder| WorkingDirectory {
+                path: call.folder.path.clone(),
+                in_repository: folder.to_owned(),
+            });
+            let project = project_of(&cx.reader.sources, call, words);
+            found.push((Effect::Start(Start { nodes, is_compose: true, project, directory }), place));
+            if call.arguments.iter().any(|word| starts_with_any(word.text.as_str(), &FOR_TESTS)) {
+                found.push((Effect::TearDownLater, place));
+            }
+        }
+        "down" => {
+            found.push((Effect::Remove(nodes.clone()), place));
+            if let Some(option) = arguments.switch("volumes", 'v') {
+                found.push((Effect::RemoveProjectVolumes(nodes), place_of(&cx.reader.sources, option)));
+            }
+        }
+        "kill" | "stop" => found.push((Effect::Stop(nodes), place)),
+        // The `-v` of `rm` only removes anonymous volumes.
+        "rm" if arguments.switch("stop", 's').is_some() => found.push((Effect::Remove(nodes), place)),
+        "rm" => found.push((Effect::RemoveStopped(nodes), place)),
+        _ => {}
+    }
+    found
+}
+
+/// The project name of an `up`, whose arguments begin with these `words`. `None` if other files may choose other disks.
+fn project_of(sources: &Sources, call: &ComposeCall, words: &[Word]) -> Option<Project> {
+    if call.verb.as_str() != "up"
+        || call.values("--env-file").next().is_some()
+        || call.command.files.len() > 1
+    {
+        return None;
+    }
+    let Some(wanted) = &call.project_name else { return Some(Project::Default) };
+    let values =
+        words.iter().map(|word| word.text.slice().split_once(b'=').map_or(word.text.slice(), |pair| pair.1));
+    let written =
+        values.chain(call.handover.project_name().map(Text::slice)).find(|value| value.as_str() == wanted)?;
+
+    let (mut name, mut variables) = (String::new(), Vec::new());
+    for (at, sign) in written.as_str().char_indices() {
+        if sign != HOLE {
+            name.push(sign);
+            continue;
+        }
+        match Reference::of(sources, written.range(at..at + sign.len_utf8()))? {
+            Reference { name: variable, default: Some(default) } => {
+                name.push_str(&default);
+                variables.push(format!("{variable}:-"));
+            }
+            Reference { name: variable, default: None } => {
+                name.push_str(&format!("${{{variable}}}"));
+                variables.push(variable);
+            }
+        }
+    }
+    Some(Project::Named { name, variables })
+}
+
+/// For `docker` or `podman` itself. `listing` is the command before it, whose output may be its unknown operand.
+pub(super) fn of_engine(cx: &Context<'_>, command: &Command, listing: Option<&Command>) -> Vec<Found> {
+    let Some((verb, place, arguments)) = verb_of(command) else { return Vec::new() };
+    let operands = arguments.operands();
+    let is_given_list = operands.iter().all(|word| word.text.slice().is_all_hole());
+    let listing =
+        listing.filter(|listing| is_given_list && (operands.is_empty() || listing.is_substituted()));
+    let listing = listing.and_then(verb_of);
+    let file = command.span.file;
+    let containers = || match &listing {
+        Some((verb, _, options)) if verb == "ps" && options.filters().is_empty() => cx.nodes.all.clone(),
+        _ => cx.nodes.in_containers(file, &arguments.names()),
+    };
+    let prune = |has_all: bool| {
+        let selected = arguments.selected_volumes()?;
+        Some(Effect::RemoveUnusedVolumes(UnusedVolumes { is_kept_by_new_engines: !has_all, ..selected }))
+    };
+
+    let mut effects = Vec::new();
+    match verb.as_str() {
+        "restart" | "start" => effects.push(Effect::start(containers())),
+        "kill" | "stop" => effects.push(Effect::Stop(containers())),
+        "rm" if arguments.switch("force", 'f').is_some() => effects.push(Effect::Remove(containers())),
+        "rm" => effects.push(Effect::RemoveStopped(containers())),
+        "prune" | "system prune" => {
+            if arguments.filters().is_empty() {
+                effects.push(Effect::RemoveStopped(cx.nodes.all.clone()));
+            }
+            // The `--all` of this command is about images.
+            effects.extend(prune(false).filter(|_| command.has_word("--volumes")));
+        }
+        "stack down" | "stack rm" => {
+            let names = arguments.names();
+            let is_in_stack =
+                |node: &Node| ProjectName::likeliest(cx.model, node).is_some_and(|own| names.contains(&own));
+            effects.push(Effect::Remove(cx.nodes.near(file, is_in_stack)));
+        }
+        "volume prune" => effects.extend(prune(arguments.switch("all", 'a').is_some())),
+        "volume remove" | "volume rm" => match &listing {
+            Some((verb, _, options)) if verb == "volume ls" => {
+                effects.extend(options.selected_volumes().map(Effect::RemoveUnusedVolumes));
+            }
+            _ => {
+                let removal = |word: &&Word| {
+                    (Effect::RemoveVolume(word.text.to_string()), place_of(&cx.reader.sources, word))
+                };
+                return operands.iter().map(removal).collect();
+            }
+        },
+        _ => {}
+    }
+    effects.into_iter().map(|effect| (effect, place)).collect()
+}
+
+/// The verb of a call of Docker or Podman, such as `stop` or `volume rm`, with its place and its arguments.
+fn verb_of(command: &Command) -> Option<(String, Span, Arguments<'_>)> {
+    let bare = BareCommand::of(command);
+    let words = match bare.name() {
+        "xargs" => {
+            let program =
+                bare.arguments.iter().position(|word| matches!(word.text.as_str(), "docker" | "podman"))?;
+            bare.arguments.get(program + 1..)?
+        }
+        _ if bare.runs_containers() => bare.arguments,
+        _ => return None,
+    };
+    let (first, rest) = words.split_first().filter(|(first, _)| !first.text.as_str().has_hole())?;
+    match (first.text.as_str(), rest) {
+        ("container", [verb, rest @ ..]) => Some((verb.text.to_string(), verb.span, Arguments(rest))),
+        (object @ ("stack" | "system" | "volume"), [verb, rest @ ..]) => {
+            Some((format!("{object} {}", verb.text), first.span.cover(verb.span), Arguments(rest)))
+        }
+        (verb, _) => Some((verb.to_owned(), first.span, Arguments(rest))),
+    }
+}

@@ -1,0 +1,273 @@
+//! Decides which steps of a routine delete the data of a node.
+//!
+//! Docker only removes a volume that no container uses, not even a stopped one. `docker compose down -v` leaves external volumes and
+//! the folders of the host alone.
+
+use super::context::Context;
+use super::nodes::Nodes;
+use super::step::{Effect, Start, Step, UnusedVolumes};
+use super::trials;
+use crate::shared::prelude::*;
+use crate::shared::routines::{Purpose, Routine};
+use model::deploy::{self, Deploy, Removal, Removed};
+use model::project_name::ProjectName;
+use model::storage::disks::{DataDir, Disk};
+use reading::text::{HOLE, fits};
+
+/// What comparing two commands costs, in steps of the budget.
+const STEPS_PER_COMPARISON: usize = 20;
+
+/// The steps of one routine, as they concern one node.
+pub(super) struct NodeSteps<'s> {
+    pub(super) cx: &'s Context<'s>,
+    pub(super) node: &'s Node,
+    pub(super) steps: &'s [Step],
+}
+
+/// A step that starts the node.
+struct NodeStart<'s> {
+    /// Its position among the steps.
+    at: usize,
+    step: &'s Step,
+    start: &'s Start,
+}
+
+impl<'s> NodeSteps<'s> {
+    /// `None` if the routine does not leave the node running.
+    pub(super) fn deploy(&self, routine: &Routine) -> Option<Deploy> {
+        let (sources, starts) = (&self.cx.reader.sources, self.starts());
+        // Deleting a topic needs no restart, so a name such as `deploy-topics.sh` is enough.
+        let is_deploy_by_name = starts.is_empty() && routine.purpose == Purpose::Deploy;
+        if !is_deploy_by_name && starts.iter().all(|start| self.is_torn_down(start)) {
+            return None;
+        }
+
+        let (dirs, mut removals) = (self.cx.model.data_dirs(self.node), Vec::new());
+        for (at, step) in self.steps.iter().enumerate().filter(|(_, step)| step.effect.deletes_data()) {
+            // Each deletion is compared with each start here, and later with each deletion of the other revision.
+            if !self.cx.budget.spend((starts.len() + removals.len()) * STEPS_PER_COMPARISON) {
+                return None;
+            }
+            let Some((data, start)) = self.removed_by(at, step, &starts, &dirs) else { continue };
+            removals.push(Removal {
+                place: step.place,
+                routine: self.cx.catalog.get(step.routine)?.routine.key(sources),
+                data,
+                branch: (step.is_conditional && !step.branches.is_empty()).then_some(start),
+            });
+        }
+
+        let is_on_runner = starts.iter().all(|start| start.step.machine.is_empty());
+        let is_trial = routine.purpose != Purpose::Deploy
+            && (trials::has_trial_name(sources, routine)
+                || is_on_runner && trials::has_temporary_runner(self.cx.reader, routine)
+                || self.may_end_stopped());
+        let starts = starts
+            .iter()
+            .map(|one| deploy::Start { place: one.step.place, project: one.start.project.clone() });
+        Some(Deploy { routine: routine.key(sources), is_trial, starts: starts.collect(), removals })
+    }
+
+    fn is_among(&self, nodes: &Nodes) -> bool {
+        nodes.binary_search(&self.node.at).is_ok()
+    }
+
+    fn starts(&self) -> Vec<NodeStart<'s>> {
+        let mut starts = Vec::new();
+        for (at, step) in self.steps.iter().enumerate() {
+            if let Effect::Start(start) = &*step.effect
+                && self.is_among(&start.nodes)
+            {
+                starts.push(NodeStart { at, step, start });
+            }
+        }
+        starts
+    }
+
+    /// Does a later step certainly remove the container that `start` starts?
+    fn is_torn_down(&self, start: &NodeStart<'_>) -> bool {
+        let removes = |step: &Step| {
+            matches!(&*step.effect, Effect::Remove(nodes) if self.is_among(nodes))
+                && !step.is_conditional
+                && step.machine == start.step.machine
+        };
+        !self.cx.budget.spend(self.steps.len()) || self.steps.iter().skip(start.at).any(removes)
+    }
+
+    /// Is the node stopped in the end, although not certainly, as with a trap or a step that has `if: always()`?
+    fn may_end_stopped(&self) -> bool {
+        let mut is_stopped = false;
+        for step in self.steps {
+            match &*step.effect {
+                Effect::TearDownLater => return true,
+                Effect::Start(start) if self.is_among(&start.nodes) => is_stopped = false,
+                Effect::Stop(nodes) | Effect::Remove(nodes) if self.is_among(nodes) => {
+                    is_stopped |= step.branches.is_empty();
+                }
+                _ => {}
+            }
+        }
+        is_stopped
+    }
+
+    /// What the step at position `at` deletes, and the position among the `starts` of the one that it belongs to.
+    fn removed_by(
+        &self,
+        at: usize,
+        step: &Step,
+        starts: &[NodeStart<'_>],
+        dirs: &[DataDir<'_>],
+    ) -> Option<(Removed, usize)> {
+        if let Effect::DeleteTopic(name, nodes) = &*step.effect {
+            let is_together = |start: &NodeStart<'_>| {
+                let is_ordered = start.at > at || step.branches.len() == start.step.branches.len();
+                step.runs_with(start.step) && is_ordered && self.is_same_project(step, start)
+            };
+            let without_start = (starts.is_empty() && step.branches.is_empty()).then_some(0);
+            let start = starts.iter().position(is_together).or(without_start)?;
+            return (self.is_among(nodes) && !step.is_excused && !self.is_scratch_topic(name))
+                .then(|| (Removed::Topic(name.clone()), start));
+        }
+
+        // A deletion with a branch of its own only runs on request, as for an option `--reset`.
+        let precedes = |start: &NodeStart<'_>| {
+            start.at > at
+                && (step.runs_with(start.step) && !step.is_excused
+                    || self.cx.in_blocks.are_together(step, start.step))
+        };
+        let mut later = starts.iter().enumerate().filter(|(_, start)| precedes(start));
+        later.find_map(|(position, start)| {
+            let mut lasting = dirs.iter().filter(|dir| dir.lasts());
+            Some((lasting.find_map(|dir| self.removed_from(dir, at, step, start))?, position))
+        })
+    }
+
+    /// What the step at position `at` deletes of a directory that the node would have at its next `start`.
+    fn removed_from(
+        &self,
+        dir: &DataDir<'_>,
+        at: usize,
+        step: &Step,
+        start: &NodeStart<'_>,
+    ) -> Option<Removed> {
+        if let Effect::RemoveProjectVolumes(nodes) = &*step.effect {
+            let is_removed =
+                self.is_among(nodes) && self.is_same_project(step, start) && self.is_in_own_volume(dir);
+            return is_removed.then_some(Removed::ProjectVolumes);
+        }
+        if step.machine != start.step.machine {
+            return None;
+        }
+        match &*step.effect {
+            // While a container has the volume, the command fails. It is still meant to delete the data, and does so once it can.
+            Effect::RemoveVolume(written) => {
+                let name = self.volume_name(dir, start)?;
+                let has_unknown_project = |key: &str| *written == format!("{HOLE}_{key}");
+                let is_named = *written == name || self.key_in_project(dir).is_some_and(has_unknown_project);
+                (is_named && *written != HOLE.to_string()).then_some(Removed::Volume(name))
+            }
+            Effect::RemoveUnusedVolumes(UnusedVolumes { project, part_of_name, is_kept_by_new_engines }) => {
+                let name = self.volume_name(dir, start)?;
+                let is_selected = project.is_none()
+                    || project.as_deref() == self.project_name(start) && self.is_in_own_volume(dir);
+                (is_selected && name.contains(part_of_name) && self.has_no_container(at, step, start))
+                    .then_some(Removed::UnusedVolume {
+                        name,
+                        is_kept_by_new_engines: *is_kept_by_new_engines,
+                    })
+            }
+            Effect::RemoveFolder(folder) => {
+                let is_removed = self.is_same_project(step, start)
+                    && folder.has(&self.cx.reader.sources, self.node, dir, start.start.directory.as_ref());
+                is_removed.then(|| Removed::Directory(dir.path.to_owned()))
+            }
+            _ => None,
+        }
+    }
+
+    fn project_name<'n>(&'n self, start: &NodeStart<'n>) -> Option<&'n str> {
+        let own = start.step.project_name.as_deref().filter(|_| start.start.is_compose);
+        own.or_else(|| ProjectName::likeliest(self.cx.model, self.node))
+    }
+
+    /// False if the step runs Compose for another copy of the project than `start` does.
+    fn is_same_project(&self, step: &Step, start: &NodeStart<'_>) -> bool {
+        match (&step.project_name, &*step.effect) {
+            (Some(name), _) => Some(name.as_str()) == self.project_name(start),
+            (None, Effect::RemoveProjectVolumes(_)) => {
+                start.step.project_name.is_none() || !start.start.is_compose
+            }
+            (None, _) => true,
+        }
+    }
+
+    /// The key of a directory's volume, if Compose puts the name of the project before it.
+    fn key_in_project<'d>(&self, dir: &DataDir<'d>) -> Option<&'d str> {
+        let MountSource::Volume(key) = &dir.mount?.source else { return None };
+        let declared = self.cx.model.deployment_of(self.node.process)?.volume(key)?;
+        declared.fixed_name.is_none().then_some(key.as_str())
+    }
+
+    /// The name that Docker has for the volume of a directory. It may have holes.
+    fn volume_name(&self, dir: &DataDir<'_>, start: &NodeStart<'_>) -> Option<String> {
+        let Disk::Volume(name) = &dir.disk else { return None };
+        Some(match (self.project_name(start), self.key_in_project(dir)) {
+            (Some(project), Some(key)) => format!("{project}_{key}"),
+            _ => name.clone(),
+        })
+    }
+
+    /// Is the directory in a volume that belongs to the Compose project?
+    fn is_in_own_volume(&self, dir: &DataDir<'_>) -> bool {
+        let (Disk::Volume(_), Some(MountSource::Volume(key))) =
+            (&dir.disk, dir.mount.map(|mount| &mount.source))
+        else {
+            return false;
+        };
+        let volume = self.cx.model.deployment_of(self.node.process).and_then(|project| project.volume(key));
+        volume.is_some_and(|volume| volume.starts_empty || volume.fixed_name.is_none())
+    }
+
+    /// Have the steps before position `at` removed the node's container by the time that `prune` runs?
+    fn has_no_container(&self, at: usize, prune: &Step, start: &NodeStart<'_>) -> bool {
+        let (mut is_stopped, mut is_removed) = (false, false);
+        for step in self.steps.iter().take(at).take_while(|_| self.cx.budget.spend(1)) {
+            if step.machine != prune.machine || !step.runs_with(prune) || !self.is_same_project(step, start) {
+                continue;
+            }
+            match &*step.effect {
+                Effect::Start(start) if self.is_among(&start.nodes) => {
+                    (is_stopped, is_removed) = (false, false)
+                }
+                Effect::Stop(nodes) => is_stopped |= self.is_among(nodes),
+                Effect::RemoveStopped(nodes) => is_removed |= is_stopped && self.is_among(nodes),
+                Effect::Remove(nodes) => is_removed |= self.is_among(nodes),
+                _ => {}
+            }
+        }
+        is_removed
+    }
+
+    fn is_scratch_topic(&self, name: &str) -> bool {
+        let steps = self.steps.iter().take_while(|_| self.cx.budget.spend(1));
+        is_scratch_topic(name, steps.map(|step| &*step.effect))
+    }
+}
+
+/// Do these effects create the topic and then delete it, as a smoke test does? The test may also delete its leftovers first.
+pub(super) fn is_scratch_topic<'e>(name: &str, effects: impl Iterator<Item = &'e Effect>) -> bool {
+    // `--topic` takes a regular expression. One that matches every topic deletes more than the created one.
+    let pattern = name.replace(".*", &HOLE.to_string());
+    let is_specific = pattern.chars().any(|sign| sign != HOLE);
+    let mut is_created = false;
+    for effect in effects {
+        match effect {
+            Effect::CreateTopic(created) => {
+                is_created |= created == name || is_specific && fits(&pattern, created)
+            }
+            Effect::DeleteTopic(deleted, _) if is_created && deleted == name => return true,
+            _ => {}
+        }
+    }
+    false
+}

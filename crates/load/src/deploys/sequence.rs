@@ -1,0 +1,133 @@
+//! Lists the steps of a routine together with those of the routines that it calls, in the order in which they run.
+
+use std::rc::Rc;
+
+use super::commands::steps_of;
+use super::context::Context;
+use super::step::{CallKind, Effect, Step};
+use super::trials;
+use crate::shared::delivery::digest;
+use crate::shared::prelude::*;
+use crate::shared::routines::Purpose;
+
+/// How often one sequence follows the calls of one routine. This also ends a recursion.
+const MOST_CALLS: usize = 16;
+
+/// What copying a step costs, in steps of the budget.
+const STEPS_PER_COPY: usize = 10;
+
+/// The position of a routine in the catalog, and the arguments that it gets, each with its place.
+type Key = (usize, Option<Vec<(String, Span)>>);
+
+pub(super) struct Sequences<'s> {
+    cx: &'s Context<'s>,
+    own_steps: HashMap<Key, Rc<[Step]>>,
+    /// How many frames there have been.
+    frames: usize,
+}
+
+/// A routine that is being listed.
+struct Frame {
+    steps: Rc<[Step]>,
+    /// The position of its next step.
+    next: usize,
+    /// The step that has called it, with all that this one inherits itself.
+    caller: Option<Step>,
+    /// Tells the branches of this call from those of another call of the same routine.
+    number: usize,
+}
+
+impl<'s> Sequences<'s> {
+    pub(super) fn new(cx: &'s Context<'s>) -> Sequences<'s> {
+        Sequences { cx, own_steps: HashMap::default(), frames: 0 }
+    }
+
+    /// For the routine at this position of the catalog. A job of a pipeline begins with the steps of the jobs before it.
+    pub(super) fn of(&mut self, routine: usize) -> Vec<Step> {
+        let own = self.with_calls(routine);
+        if own.iter().all(|step| step.deployed_nodes().is_empty()) {
+            return Vec::new();
+        }
+
+        let has_start = |steps: &[Step]| steps.iter().any(|step| matches!(*step.effect, Effect::Start(_)));
+        // A job that somebody starts by hand to delete a topic is a tool, whichever deploy has run before it.
+        let entry = self.cx.catalog.get(routine);
+        if !has_start(&own)
+            && entry.is_some_and(|one| trials::is_manual_job(&self.cx.reader.sources, &one.routine))
+        {
+            return own;
+        }
+
+        let mut sequence = Vec::new();
+        for job in self.cx.catalog.earlier_jobs(self.cx.reader, routine) {
+            let mut steps = self.with_calls(job);
+            // A job that starts a cluster itself, such as a build or a deploy to staging, is reported by itself.
+            let is_reset = self.cx.catalog.get(job).is_some_and(|one| one.routine.purpose == Purpose::Reset);
+            if !is_reset && has_start(&steps) {
+                steps.retain(|step| !step.effect.deletes_data());
+            }
+            sequence.extend(steps);
+        }
+        sequence.extend(own);
+        if entry.is_some_and(|one| trials::is_on_hosted_runner(self.cx.reader, &one.routine)) {
+            // A job that is called "deploy" is taken at its word for `down -v`, and for other machines.
+            for step in sequence.iter_mut().filter(|step| step.machine.is_empty()) {
+                step.is_excused |= !matches!(*step.effect, Effect::RemoveProjectVolumes(_));
+            }
+        }
+        sequence
+    }
+
+    fn with_calls(&mut self, routine: usize) -> Vec<Step> {
+        let mut open = vec![self.frame(routine, None, None)];
+        let (mut sequence, mut calls) = (Vec::new(), HashMap::from_iter([(routine, 1)]));
+
+        while let Some(frame) = open.last_mut() {
+            let cost = frame.caller.as_ref().map_or(0, |caller| caller.branches.len() + caller.machine.len());
+            let Some(step) = frame.next_step().filter(|_| self.cx.budget.spend(STEPS_PER_COPY + cost)) else {
+                open.pop();
+                continue;
+            };
+            let Effect::Call(call) = &*step.effect else {
+                sequence.push(step);
+                continue;
+            };
+
+            let count = calls.entry(call.routine).or_default();
+            let (arguments, limit) = match &call.kind {
+                CallKind::Command(arguments) => (arguments.as_deref(), MOST_CALLS),
+                CallKind::Prerequisite => (None, 1),
+            };
+            if *count < limit {
+                *count += 1;
+                open.push(self.frame(call.routine, arguments, Some(step.clone())));
+            }
+        }
+        sequence
+    }
+
+    fn frame(&mut self, routine: usize, arguments: Option<&[Text]>, caller: Option<Step>) -> Frame {
+        let written = arguments.map(|all| all.iter().map(|one| (one.to_string(), one.span())).collect());
+        let steps = self.own_steps.entry((routine, written));
+        let steps = Rc::clone(steps.or_insert_with(|| steps_of(self.cx, routine, arguments).into()));
+        self.frames += 1;
+        Frame { steps, next: 0, caller, number: self.frames }
+    }
+}
+
+impl Frame {
+    /// The next step, with the machine, the branches and the project name of its caller.
+    fn next_step(&mut self) -> Option<Step> {
+        let mut step = self.steps.get(self.next)?.clone();
+        self.next += 1;
+        step.branches.iter_mut().for_each(|branch| *branch = digest((self.number, *branch)));
+        if let Some(caller) = &self.caller {
+            step.machine.splice(0..0, caller.machine.iter().cloned());
+            step.branches.splice(0..0, caller.branches.iter().copied());
+            step.is_conditional |= caller.is_conditional;
+            step.is_excused |= caller.is_excused;
+            step.project_name = step.project_name.or_else(|| caller.project_name.clone());
+        }
+        Some(step)
+    }
+}

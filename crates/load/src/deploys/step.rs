@@ -1,0 +1,129 @@
+//! A command that starts, stops or deletes something, reduced to its effect.
+
+use std::rc::Rc;
+
+use super::folders::{RemovedFolder, WorkingDirectory};
+use super::nodes::Nodes;
+use crate::shared::prelude::*;
+use model::deploy::Project;
+
+/// An effect, and the word to point at.
+pub(super) type Found = (Effect, Span);
+
+#[derive(Clone)]
+pub(super) struct Step {
+    pub(super) effect: Rc<Effect>,
+    /// The word to point at.
+    pub(super) place: Span,
+    /// The position in the catalog of the routine in which it is written.
+    pub(super) routine: usize,
+    /// The hosts of `ssh` and of Docker's options, from the outside in. They may have holes.
+    pub(super) machine: Vec<String>,
+    /// Digests of the [branches](script::branches_of) and the conditions of pipelines around it, the innermost last.
+    pub(super) branches: Vec<u64>,
+    /// It may not run. Unlike `branches`, this includes that an earlier command may fail.
+    pub(super) is_conditional: bool,
+    /// What it deletes is no concern of a deploy: it is in a test stage, or only runs on request.
+    pub(super) is_excused: bool,
+    /// `-p` or `COMPOSE_PROJECT_NAME`, for Compose and for a call of another routine. It may have holes.
+    pub(super) project_name: Option<String>,
+}
+
+pub(super) enum Effect {
+    Start(Start),
+    /// Stops the nodes, but keeps their containers.
+    Stop(Nodes),
+    /// Removes the containers of those of these nodes that have stopped.
+    RemoveStopped(Nodes),
+    /// Stops and removes the containers of the nodes.
+    Remove(Nodes),
+    /// The `-v` of `docker compose down`.
+    RemoveProjectVolumes(Nodes),
+    /// `docker volume rm`, with a name that may have holes.
+    RemoveVolume(String),
+    RemoveUnusedVolumes(UnusedVolumes),
+    RemoveFolder(RemovedFolder),
+    CreateTopic(String),
+    DeleteTopic(String, Nodes),
+    /// A sign that the cluster is thrown away in the end, such as a trap with `down`.
+    TearDownLater,
+    Call(Call),
+}
+
+pub(super) struct Start {
+    pub(super) nodes: Nodes,
+    pub(super) is_compose: bool,
+    pub(super) project: Option<Project>,
+    /// Only known for a command that mounts relative paths.
+    pub(super) directory: Option<WorkingDirectory>,
+}
+
+#[derive(Default)]
+pub(super) struct UnusedVolumes {
+    /// A filter selects the volumes of this Compose project.
+    pub(super) project: Option<String>,
+    /// A filter selects the volumes whose names contain this text.
+    pub(super) part_of_name: String,
+    /// See [`model::deploy::Removed::UnusedVolume`].
+    pub(super) is_kept_by_new_engines: bool,
+}
+
+/// Another routine that runs at this point.
+#[derive(Clone)]
+pub(super) struct Call {
+    /// Its position in the catalog.
+    pub(super) routine: usize,
+    pub(super) kind: CallKind,
+}
+
+#[derive(Clone)]
+pub(super) enum CallKind {
+    /// A command runs it. The arguments are those of a script, if all of them are known.
+    Command(Option<Vec<Text>>),
+    /// It runs once, however many targets need it.
+    Prerequisite,
+}
+
+impl Call {
+    pub(super) fn without_arguments(routine: usize) -> Call {
+        Call { routine, kind: CallKind::Command(None) }
+    }
+}
+
+impl Step {
+    /// The nodes that a routine with this step may deploy.
+    pub(super) fn deployed_nodes(&self) -> &[NodeRef] {
+        match &*self.effect {
+            Effect::Start(Start { nodes, .. }) | Effect::DeleteTopic(_, nodes) => nodes,
+            _ => &[],
+        }
+    }
+
+    /// Does this step run whenever the `other` one does?
+    pub(super) fn runs_with(&self, other: &Step) -> bool {
+        other.branches.starts_with(&self.branches)
+    }
+}
+
+impl Effect {
+    pub(super) fn start(nodes: Nodes) -> Effect {
+        Effect::Start(Start { nodes, is_compose: false, project: None, directory: None })
+    }
+
+    pub(super) fn deletes_data(&self) -> bool {
+        matches!(
+            self,
+            Effect::RemoveProjectVolumes(_)
+                | Effect::RemoveVolume(_)
+                | Effect::RemoveUnusedVolumes(_)
+                | Effect::RemoveFolder(_)
+                | Effect::DeleteTopic(..)
+        )
+    }
+}
+
+/// The place of a word. For `"$@"` in a function or a wrapper script, that is where the caller has written it.
+pub(super) fn place_of(sources: &Sources, word: &script::Word) -> Span {
+    let is_passed_on = contains_any(&sources.text(word.span), &["$@", "${@", "$*"]);
+    if is_passed_on { word.text.slice().span() } else { word.span }
+}

@@ -1,0 +1,72 @@
+//! The scripts, units, targets and jobs that deploy a node, and the commands in them that delete its data.
+
+use reading::source::Span;
+
+/// A routine that leaves a node running, with the routines that it calls. Tests and resets are not deploys.
+#[derive(Debug)]
+pub struct Deploy {
+    /// Its file, and its name in there.
+    pub routine: String,
+    /// Its name or its commands suggest that nobody relies on the data, as for a demo or a CI build.
+    pub is_trial: bool,
+    /// The commands that start the node, in their order.
+    pub starts: Vec<Start>,
+    /// The commands that delete data of the node, in their order.
+    pub removals: Vec<Removal>,
+}
+
+/// A command that starts a node.
+#[derive(Debug)]
+pub struct Start {
+    /// The command, or the word `up`.
+    pub place: Span,
+    /// The Compose project that it starts. `None` if the command does not show that.
+    pub project: Option<Project>,
+}
+
+/// The name that a command gives to a Compose project.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Project {
+    /// The command leaves the name to the files of the project.
+    Default,
+    /// `-p` or `COMPOSE_PROJECT_NAME`.
+    Named {
+        /// An unknown variable is replaced by its default, or else written as `${NAME}`.
+        name: String,
+        /// The unknown variables in the name. Those with a default end in `:-`.
+        variables: Vec<String>,
+    },
+}
+
+/// A command that deletes data of a node.
+#[derive(Debug)]
+pub struct Removal {
+    /// The word to point at.
+    pub place: Span,
+    /// The routine in which the command is written. The deploy may only call that one.
+    pub routine: String,
+    /// What it deletes.
+    pub data: Removed,
+    /// The position in [`Deploy::starts`] of the start that shares a branch with the command. `None` if it is in no branch.
+    pub branch: Option<usize>,
+}
+
+/// What a command deletes. A name may have holes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Removed {
+    /// `docker compose down -v`.
+    ProjectVolumes,
+    /// `docker volume rm`, with the name of the volume.
+    Volume(String),
+    /// A prune of unused volumes, while no container has the node's volume.
+    UnusedVolume {
+        /// The name of the volume.
+        name: String,
+        /// The command lacks `--all`, so Docker 23, Podman 6 and later releases keep a named volume.
+        is_kept_by_new_engines: bool,
+    },
+    /// `rm -r`, with the data directory as Kafka sees it.
+    Directory(String),
+    /// `kafka-topics --delete`, with the name of the topic.
+    Topic(String),
+}

@@ -1,0 +1,360 @@
+# Edits of scripts and pipelines, by the cluster beside them. `deleting_commands.rs` replays them.
+#
+# Each edit has its files, with `«before¦after»` for what changes. A file that is empty in one revision does not exist there.
+# `finds` has the rule and the text that the finding points to; without it, the change must pass.
+#
+# `DC` stands for `docker compose`, `TOPICS` for `kafka-topics.sh --bootstrap-server`, and `WORKFLOW` for the path of a GitHub workflow.
+
+clusters:
+  volume:
+    compose.yml: &compose |
+      name: shop
+      services:
+        web: {image: 'nginx:1.27', volumes: ['cache:/cache']}
+        kafka:
+          image: apache/kafka:4.1.0
+          container_name: mq
+          ports: ['9092:9092']
+          volumes: ['${DATA:-data}:/var/lib/kafka/data']
+          environment:
+            CLUSTER_ID: Mx4tG0nVQ7e2rWb9ZyHcuA
+            KAFKA_NODE_ID: 1
+            KAFKA_PROCESS_ROLES: broker,controller
+            KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
+            KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+            KAFKA_LISTENERS: HOST://:9092,CONTROLLER://:9093,INSIDE://:9094
+            KAFKA_ADVERTISED_LISTENERS: HOST://localhost:9092,INSIDE://kafka:9094
+            KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: HOST:PLAINTEXT,CONTROLLER:PLAINTEXT,INSIDE:PLAINTEXT
+            KAFKA_INTER_BROKER_LISTENER_NAME: INSIDE
+            KAFKA_LOG_DIRS: /var/lib/kafka/data
+            KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+      volumes:
+        cache:
+        data:
+        kept: {external: true}
+    site/compose.yml: "services:\n  site: {image: 'nginx:1.27', volumes: ['data:/d']}\nvolumes:\n  data:\n"
+  external:
+    compose.yml: *compose
+    .env: DATA=kept
+  folder:
+    compose.yml: *compose
+    .env: DATA=./store/kafka
+  host folder:
+    compose.yml: *compose
+    .env: DATA=/srv/kafka
+  host:
+    server.properties: |
+      process.roles=broker,controller
+      node.id=1
+      controller.quorum.voters=1@mq.shop.internal:9093
+      controller.listener.names=CONTROLLER
+      listeners=PLAINTEXT://mq.shop.internal:9092,CONTROLLER://mq.shop.internal:9093
+      log.dirs=/srv/kafka/one
+      offsets.topic.replication.factor=1
+  docker run:
+    run.sh: |
+      docker run -d --name mq -v orders:/data -e KAFKA_LOG_DIRS=/data -e KAFKA_NODE_ID=1 -e KAFKA_PROCESS_ROLES=broker,controller \
+        -e KAFKA_CONTROLLER_QUORUM_VOTERS=1@localhost:9093 -e KAFKA_CONTROLLER_LISTENER_NAMES=CONTROLLER -p 9092:9092 \
+        -e KAFKA_LISTENERS=PLAINTEXT://:9092,CONTROLLER://:9093 -e KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:9092 \
+        -e KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1 apache/kafka:4.1.0
+  pods:
+    k8s/kafka.yaml: |
+      apiVersion: v1
+      kind: Service
+      metadata: {name: kafka}
+      spec: {clusterIP: None, selector: {app: kafka}, publishNotReadyAddresses: true, ports: [{name: a, port: 9092}]}
+      ---
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: kafka}
+      spec:
+        serviceName: kafka
+        selector: {matchLabels: {app: kafka}}
+        volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]
+        template:
+          metadata: {labels: {app: kafka}}
+          spec:
+            enableServiceLinks: false
+            securityContext: {fsGroup: 1000}
+            containers:
+              - name: kafka
+                image: apache/kafka:4.1.0
+                volumeMounts: [{name: data, mountPath: /data}]
+                env:
+                  - {name: KAFKA_NODE_ID, value: '1'}
+                  - {name: KAFKA_PROCESS_ROLES, value: 'broker,controller'}
+                  - {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: '1@kafka-0.kafka:9093'}
+                  - {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: CONTROLLER}
+                  - {name: KAFKA_LISTENERS, value: 'PLAINTEXT://:9092,CONTROLLER://:9093'}
+                  - {name: KAFKA_ADVERTISED_LISTENERS, value: 'PLAINTEXT://kafka-0.kafka:9092'}
+                  - {name: KAFKA_LOG_DIRS, value: /data/kafka}
+                  - {name: KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR, value: '1'}
+
+edits:
+  volume rm:
+    volume:
+      - {up.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d", finds: KL974 shop_data}
+      - {up.sh: "DC down\n«¦sudo docker volume rm -f shop_cache shop_data || true»\nDC up -d", finds: KL974 shop_data}
+      - {up.sh: "«¦docker volume rm shop_data»\nDC up -d", finds: KL974 shop_data}
+      - {up.sh: "DC -p live down\n«¦docker volume rm live_data»\nDC -p live up -d", finds: KL974 live_data}
+      - {up.sh: "DC down\n«¦docker volume rm ${PROJECT}_data»\nDC up -d", finds: 'KL974 ${PROJECT}_data'}
+      - {up.sh: "DC down\nfor v in cache «¦data»; do docker volume rm shop_$v; done\nDC up -d", finds: KL974 shop_$v}
+      - {up.sh: "ssh box 'cd /srv/shop && DC down «¦&& docker volume rm shop_data »&& DC up -d'", finds: KL974 shop_data}
+      - {up.sh: "DC down\n«¦if docker volume inspect shop_data; then docker volume remove shop_data; fi»\nDC up -d", finds: KL974 shop_data}
+      - {up.sh: "DC down\n«¦docker volume ls -q | grep -q shop_data && docker volume rm shop_data»\nDC up -d", finds: KL974 shop_data}
+      - {up.sh: "docker stack rm shop\n«¦docker volume rm shop_data»\ndocker stack deploy -c compose.yml shop", finds: KL974 shop_data}
+      - {up.sh: "DC down\n«¦docker volume rm shop_cache site_data data shop_data_old $OLD»\nDC up -d"}
+      - {up.sh: "DC -p live down\n«¦docker volume rm shop_data»\nDC -p live up -d"}
+      - {up.sh: "«¦docker volume rm shop_data»\nssh box 'cd /srv/shop && DC up -d'"}
+      - {up.sh: "DC down\n«¦[ \"$1\" = new ] && docker volume rm shop_data»\nDC up -d"}
+      - {up.sh: "«¦if [ $1 = new ] && docker volume inspect shop_data; then docker volume rm shop_data; fi»\nDC up -d"}
+      - {up.sh: "DC down\n«¦# docker volume rm shop_data\necho docker volume rm shop_data»\nDC up -d"}
+    external:
+      - {up.sh: "DC down\n«¦docker volume rm kept\ndocker volume create kept»\nDC up -d", finds: KL974 kept}
+      - {up.sh: "DC down «¦-v»\nDC up -d"}
+    docker run:
+      - {up.sh: "docker rm -f mq\n«¦docker volume rm orders»\n./run.sh", finds: KL974 orders}
+      - {up.sh: "docker rm -f mq\n«¦docker volume rm other»\n./run.sh"}
+
+  prune:
+    volume:
+      - {up.sh: "DC down\n«¦docker volume prune -af»\nDC up -d", finds: KL974 volume prune}
+      - {up.sh: "DC down «¦&& docker volume prune --all --force»\nDC up -d", finds: KL974 volume prune}
+      - {up.sh: "DC down\n«¦docker volume prune -f»\nDC up -d", finds: KL974 volume prune}
+      - {up.sh: "DC down\ndocker volume prune -«¦a»f\nDC up -d", finds: KL974 volume prune}
+      - {up.sh: "DC down\ndocker system prune -af «¦--volumes»\nDC up -d", finds: KL974 system prune}
+      - {up.sh: "DC stop\n«¦docker system prune -f --volumes»\nDC up -d", finds: KL974 system prune}
+      - {up.sh: "DC stop kafka\nDC rm -f kafka\n«¦docker volume prune -af»\nDC up -d", finds: KL974 volume prune}
+      - {up.sh: "docker rm -f $(docker ps -aq)\n«¦docker volume prune -af»\nDC up -d", finds: KL974 volume prune}
+      - {up.sh: "«¦DC down»\ndocker volume prune -af\nDC up -d", finds: KL974 volume prune}
+      - {up.sh: "DC down\n«¦docker volume rm $(docker volume ls -q)»\nDC up -d", finds: KL974 volume rm}
+      - {up.sh: "DC down\n«¦docker volume ls -qf dangling=true | xargs -r docker volume rm»\nDC up -d", finds: KL974 volume rm}
+      - {up.sh: "DC down\n«¦docker volume rm $(docker volume ls -q --filter name=shop)»\nDC up -d", finds: KL974 volume rm}
+      - {up.sh: "DC down\n«¦docker volume rm $(docker volume ls -q --filter name=cache)»\nDC up -d"}
+      - {up.sh: "DC down\n«¦docker volume prune -af --filter label=com.docker.compose.project=shop»\nDC up -d", finds: KL974 volume prune}
+      - {up.sh: "DC down\n«¦docker volume prune -af --filter label=com.docker.compose.project=site»\nDC up -d"}
+      - {up.sh: "DC down\n«¦docker volume prune -af --filter label=temporary»\nDC up -d"}
+      - {up.sh: "DC down\n«¦docker volume ls -q | grep cache | xargs docker volume rm»\nDC up -d"}
+      - {up.sh: "DC down\n«¦docker system prune -af; docker image prune -af»\nDC up -d"}
+      - {up.sh: "DC down\nDC up -d\n«¦docker volume prune -af»"}
+      - {up.sh: "«¦docker system prune -af --volumes»\nDC up -d"}
+      - {up.sh: "DC stop\n«¦docker volume prune -af»\nDC up -d"}
+      - {up.sh: "DC down web\n«¦docker volume prune -af»\nDC up -d"}
+      - {up.sh: "(cd site && DC down)\n«¦docker volume prune -af»\nDC up -d"}
+      - {up.sh: "DC -p try down\n«¦docker volume prune -af»\nDC up -d"}
+      - {up.sh: "DC down\nDC up -d kafka\n«¦docker volume prune -af»\nDC up -d"}
+    folder:
+      - {up.sh: "DC down\n«¦docker volume prune -af»\nDC up -d"}
+
+  rm:
+    folder:
+      - {up.sh: "DC down\n«¦rm -rf store/kafka»\nDC up -d", finds: KL974 store/kafka}
+      - {up.sh: "DC stop\n«¦sudo rm -r ./store/»\nDC start", finds: KL974 ./store/}
+      - {up.sh: "«¦rm -rf $PWD/store/kaf*/*»\nDC up -d", finds: KL974 $PWD/store/kaf*/*}
+      - {up.sh: "«¦rm -rf store/{web,kafka}»\nDC up -d", finds: 'KL974 store/{web,kafka}'}
+      - {up.sh: "«¦if [ -d store ]; then\n  rm -rf store\nfi»\nDC up -d", finds: KL974 store}
+      - {up.sh: "«¦(cd store && rm -rf *)»\nDC up -d", finds: KL974 *}
+      - {bin/up.sh: "cd \"$(dirname \"$0\")/..\"\n«¦rm -rf store»\nDC up -d", finds: KL974 store}
+      - {bin/up.sh: "TOP=$(cd $(dirname $0)/.. && pwd)\n«¦rm -rf $TOP/store»\nDC -f $TOP/compose.yml up -d", finds: KL974 $TOP/store}
+      - {up.sh: "ssh box 'cd /srv/app && «¦rm -rf store && »DC up -d'", finds: KL974 store}
+      - {up.sh: "«¦docker run --rm -v $PWD/store:/s alpine rm -rf /s/kafka»\nDC up -d", finds: KL974 /s/kafka}
+      - {Makefile: "up:\n«¦\trm -rf $(CURDIR)/store\n»\tDC up -d", finds: KL974 $(CURDIR)/store}
+      - {up.sh: "«¦rm -rf build store/web store/kafka-old store/kafka/lost+found kafka /store»\nDC up -d"}
+      - {up.sh: "«¦rm -rf \"$TMP\" \"$TMP\"/* $BUILD/store\nrm -f store/kafka»\nDC up -d"}
+      - {up.sh: "«¦(cd \"$TMP\" && rm -rf ./*)\n(cd site && rm -rf store)»\nDC up -d"}
+      - {site/up.sh: "«¦rm -rf store»\nDC -f ../compose.yml up -d"}
+      - {up.sh: "«¦ssh box 'cd /srv/web && rm -rf store'»\nssh box 'cd /srv/app && DC up -d'"}
+      - {up.sh: "«¦rm -rf store»\nssh box 'cd /srv/app && DC up -d'"}
+      - {up.sh: "«¦[ -f store/kafka/meta.properties ] || rm -rf store/kafka»\nDC up -d"}
+      - {up.sh: ". ./.env\n«¦rm -rf $DATA/*»\nDC up -d", finds: KL974 $DATA/*}
+      - {up.sh: ". ./.env\n«¦rm -rf $DATA/lost+found $DATA_OLD»\nDC up -d"}
+    host folder:
+      - {up.sh: "DC down\n«¦rm -rf /srv/kafka/*»\nDC up -d", finds: KL974 /srv/kafka/*}
+      - {up.sh: "DC down\n«¦rm -rf /srv/kafka-old /var/lib/kafka/data»\nDC up -d"}
+    volume:
+      - {up.sh: "«¦DC exec -T kafka rm -rf /var/lib/kafka/data/*»\nDC restart kafka", finds: KL974 /var/lib/kafka/data/*}
+      - {up.sh: "«¦docker exec mq sh -c 'rm -rf /var/lib/kafka/data/*'»\ndocker restart mq", finds: KL974 /var/lib/kafka/data/*}
+      - {up.sh: "«¦DC run --rm kafka rm -rf /var/lib/kafka/data»\nDC up -d", finds: KL974 /var/lib/kafka/data}
+      - {up.sh: "«¦docker run --rm -v shop_data:/d alpine sh -c 'rm -rf /d/*'»\nDC up -d", finds: KL974 /d/*}
+      - {up.sh: "«¦sudo rm -rf /var/lib/docker/volumes/shop_data»\nDC up -d", finds: KL974 /var/lib/docker/volumes/shop_data}
+      - {up.sh: "«¦rm -rf /var/lib/kafka/data data»\nDC up -d"}
+      - {up.sh: "«¦DC exec web rm -rf /var/lib/kafka/data\nDC exec kafka rm -rf /tmp/*»\nDC up -d"}
+      - {up.sh: "«¦docker run --rm -v shop_cache:/d alpine rm -rf /d»\nDC up -d"}
+    host:
+      - {up.sh: "systemctl stop kafka\n«¦rm -rf /srv/kafka/one»\nsystemctl start kafka", finds: KL974 /srv/kafka/one}
+      - {up.sh: "for h in $HOSTS; do\n«¦ssh $h sudo rm -rf '/srv/kafka/*'\n»ssh $h sudo systemctl restart kafka.service\ndone", finds: KL974 /srv/kafka/*}
+      - {up.sh: "«¦rm -rf /srv/kafka/one»\nbin/kafka-server-start.sh server.properties", finds: KL974 rm -rf /srv/kafka/one}
+      - {up.sh: "«¦rm -rf /var/log/kafka»\nsystemctl restart kafka"}
+      - {up.sh: "«¦rm -rf /srv/kafka/one»\nsystemctl restart kafka-connect"}
+      - {off.sh: "systemctl stop kafka\n«¦rm -rf /srv/kafka/one»"}
+    pods:
+      - {up.sh: "«¦kubectl exec kafka-0 -- rm -rf /data/kafka»\nkubectl rollout restart sts/kafka", finds: KL974 /data/kafka}
+      - {up.sh: "«¦kubectl exec web-0 -- rm -rf /data/kafka»\nkubectl apply -f k8s"}
+
+  topics:
+    volume:
+      - {up.sh: "DC up -d\n«¦DC exec kafka TOPICS localhost:9092 --delete --topic orders»", finds: KL974 --delete}
+      - {up.sh: "«¦docker exec mq TOPICS kafka:9094 --delete --topic orders»\nDC up -d", finds: KL974 --delete}
+      - {up.sh: "DC up -d\n«¦TOPICS localhost:9092 --delete --topic a»\nTOPICS localhost:9092 --create --topic a", finds: KL974 --delete}
+      - {up.sh: "DC up -d\nTOPICS localhost:9092 --delete --topic «a¦b»", finds: KL974 --delete}
+      - {up.sh: "topics() { docker exec mq TOPICS localhost:9092 \"$@\"; }\nDC up -d\ntopics «--list¦--delete --topic a»", finds: KL974 --delete}
+      - {.gitlab-ci.yml: "ship:\n  script:\n    - DC up -d\n«¦    - DC exec -T kafka TOPICS localhost:9092 --delete --topic a»", finds: KL974 --delete}
+      - {deploy-topics.sh: "«¦docker exec mq TOPICS localhost:9092 --delete --topic a»", finds: KL974 --delete}
+      - {compose.override.yml: "services:\n  init: {image: 'apache/kafka:4.1.0', command: 'TOPICS kafka:9094 «--describe¦--delete» --topic a'}", finds: KL974 --delete}
+      - {compose.override.yml: "services:\n  init: {image: 'apache/kafka:4.1.0', profiles: [tools], command: 'TOPICS kafka:9094 «--describe¦--delete» --topic a'}"}
+      - {compose.override.yml: "services:\n  «a¦b»: {image: 'apache/kafka:4.1.0', command: 'TOPICS kafka:9094 --delete --topic a'}"}
+      - {compose.override.yml: "services:\n  init:\n    image: apache/kafka:4.1.0\n    command: [sh, -c, 'TOPICS kafka:9094 --create --topic a«¦ && TOPICS kafka:9094 --delete --topic a»']"}
+      - {up.sh: "DC up -d\n«¦TOPICS localhost:9092 --create --topic ping\nTOPICS localhost:9092 --delete --topic ping»"}
+      - {up.sh: "DC up -d\n«¦T=ping-$RANDOM\nfor do in delete create delete; do TOPICS localhost:9092 --$do --topic $T; done»"}
+      - {up.sh: "DC up -d\n«¦TOPICS mq.other.example:9092 --delete --topic a\nTOPICS $OTHER --delete --topic a»"}
+      - {up.sh: "DC up -d\n«¦TOPICS localhost:9092 --alter --topic a --delete-config retention.ms»"}
+      - {up.sh: "DC up -d\n«¦if [ -n \"$1\" ]; then TOPICS localhost:9092 --delete --topic $1; fi»"}
+      - {admin.sh: "«¦docker exec mq TOPICS localhost:9092 --delete --topic $1»"}
+      - {up.sh: "DC up -d\n«¦TOPICS localhost:9092 --create --topic ping-$$\nTOPICS localhost:9092 --delete --topic 'ping-.*'»"}
+      - {up.sh: "DC up -d\nTOPICS localhost:9092 --create --topic a\n«¦TOPICS localhost:9092 --delete --topic '.*'»", finds: KL974 --delete}
+      - {.gitlab-ci.yml: "a:\n  script: DC up -d\n«¦b:\n  needs: [a]\n  script: TOPICS localhost:9092 --delete --topic a»", finds: KL974 --delete}
+      - {.gitlab-ci.yml: "a:\n  script: DC up -d\n«¦b:\n  needs: [a]\n  when: manual\n  script: TOPICS localhost:9092 --delete --topic a»"}
+    host:
+      - {up.sh: "systemctl restart kafka\n«¦TOPICS mq.shop.internal:9092 --delete --topic a»", finds: KL974 --delete}
+    pods:
+      - {up.sh: "kubectl apply -f k8s\n«¦kubectl exec kafka-0 -- TOPICS localhost:9092 --delete --topic a»", finds: KL974 --delete}
+      - k8s/job.yaml: |-
+          «¦apiVersion: batch/v1
+          kind: Job
+          metadata: {name: topics}
+          spec:
+            template:
+              spec:
+                restartPolicy: Never
+                containers:
+                  - {name: topics, image: 'apache/kafka:4.1.0', command: [sh, -c, 'TOPICS kafka:9092 --delete --topic a']}»
+        finds: KL974 --delete
+
+  functions and calls:
+    volume:
+      - {up.sh: "dc() { DC -f compose.yml \"$@\"; }\ndc down «¦-v»\ndc up -d", finds: KL974 -v}
+      - {up.sh: "start() { DC up -d; }\nstop() { DC down «¦-v»; }\nmain() { stop; start; }\nmain \"$@\"", finds: KL974 -v}
+      - {up.sh: "wipe() { DC down -v; }\n«¦wipe»\nDC up -d", finds: KL974 -v}
+      - {up.sh: "stop() { DC down «¦-v»; }\ncase $1 in\nship) stop; DC up -d;;\nstop) stop;;\nesac", finds: KL974 -v}
+      - {up.sh: "case $1 in\nnew) DC down -v; DC up -d;;\nship) DC down «¦--volumes»; DC up -d;;\nesac", finds: KL974 --volumes}
+      - {up.sh: ". \"$(dirname \"$0\")/lib.sh\"\ndc down «¦-v»\ndc up -d", lib.sh: 'dc() { DC "$@"; }', finds: KL974 -v}
+      - {up.sh: "source lib.sh\nhalt\nDC up -d", lib.sh: "halt() {\n  DC down «¦-v»\n}", finds: KL974 -v}
+      - {up.sh: "./dc.sh down «¦-v»\n./dc.sh up -d", dc.sh: 'exec DC "$@"', finds: KL974 -v}
+      - {up.sh: "DC pull && DC down «¦-v»\nDC up -d", finds: KL974 -v}
+      - {up.sh: "if ! DC down «¦-v»; then exit 1; fi\nDC up -d", finds: KL974 -v}
+      - {up.sh: "git pull | grep -q Updating && DC down «¦-v» && DC up -d", finds: KL974 -v}
+      - {up.sh: "go() {\n  DC ps -q | grep -q . && DC down «¦-v»\n  DC up -d\n}\ngo", finds: KL974 -v}
+      - {up.sh: "«¦$NEW && DC down -v\nask() { read -r a; [ $a = y ]; }\nask && docker volume rm shop_data»\nDC up -d"}
+      - {up.sh: "case $1 in\nnew) «¦docker volume inspect shop_data && docker volume rm shop_data»;;\nesac\nDC up -d"}
+      - {Makefile: "up:\n«¦ifdef NEW\n\tdocker volume rm shop_data\nendif\n»\tDC up -d"}
+      - {up.sh: "WIPE=«no¦yes»\nif [ $WIPE = yes ]; then DC down -v; fi\nDC up -d", finds: KL974 -v}
+      - {up.sh: "«¦./ctl.sh new»\nDC up -d", ctl.sh: "case $1 in\nnew) DC down -v;;\nlog) DC logs;;\nesac", finds: KL974 -v}
+      - {up.sh: "«¦./ctl.sh log»\nDC up -d", ctl.sh: "case $1 in\nnew) DC down -v;;\nlog) DC logs;;\nesac"}
+      - {up.sh: "«¦wipe() { DC down -v; }»\nDC up -d"}
+      - {up.sh: "source lib.sh\nDC up -d", lib.sh: "halt() {\n  DC down «¦-v»\n}"}
+      - {up.sh: "«¦wipe() { [ -n \"$NEW\" ] || return 0; DC down -v; }\nwipe»\nDC up -d"}
+      - {up.sh: "«¦wipe() { DC down -v; }\nif [ -n \"$NEW\" ]; then wipe; fi»\nDC up -d"}
+      - {up.sh: "«¦wipe() { DC down -v; }\nCOMPOSE_PROJECT_NAME=try wipe»\nDC up -d"}
+      - {up.sh: "«¦COMPOSE_PROJECT_NAME=try ./reset.sh»\nDC up -d", reset.sh: DC down -v}
+      - {up.sh: "«¦if [ -n \"$NEW\" ]; then ssh box 'DC down -v'; fi»\nssh box 'DC up -d'"}
+      - {up.sh: "site() { DC -f site/compose.yml \"$@\"; }\nsite down «¦-v»\nsite up -d\nDC up -d"}
+      - {up.sh: "./up.sh\n«¦true»\nDC up -d"}
+
+  names:
+    volume:
+      - {update.sh: "«¦DC down -v\nDC up -d»", finds: KL974 -v}
+      - {deploy.sh: "«¦./reset.sh»\nDC up -d", reset.sh: "DC down\ndocker volume rm shop_data", finds: KL974 shop_data}
+      - {deploy.sh: "git pull && ./reset.sh", reset.sh: "DC down «¦-v»\nDC up -d", finds: KL974 -v}
+      - {Makefile: "clean:\n\tDC down\n«¦\tdocker volume rm shop_data\n»deploy: clean\n\tDC up -d", finds: KL974 shop_data}
+      - {Makefile: "reset:\n\tDC down -v\n\tDC up -d", .gitlab-ci.yml: "ship:\n  script: make «help¦reset»", finds: KL974 -v}
+      - {reset.sh: "«¦DC down -v\nDC up -d»", deploy.sh: DC up -d}
+      - {reset.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d"}
+      - {Makefile: "up:\n\tDC up -d\n«¦clear-data:\n\tDC down -v\n\tDC up -d»"}
+      - {demo.sh: "«¦DC down -v\nDC up -d»"}
+      - {ctl.sh: "up() { DC up -d; }\n«¦reset() { DC down -v; up; }»\n\"$@\""}
+      - {ctl.sh: "case $1 in\nup) DC up -d;;\nreset) DC down; «¦docker volume rm shop_data;» DC up -d;;\nesac"}
+      - {ctl.sh: "reset() { DC down -v; DC up -d; }\n\"$@\"", deploy.sh: "«DC up -d¦./ctl.sh reset»", finds: KL974 -v}
+      - {off.sh: "DC down\n«¦docker volume rm shop_data\ndocker volume prune -af»"}
+      - {try.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d\n./check\nDC down"}
+      - {try.sh: "«¦bye() { DC down -v; }\ntrap bye EXIT\nbye\nDC up -d\n./check»"}
+      - {try.sh: "«¦DC down -v\nDC up --exit-code-from web»"}
+      - {e2e.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d"}
+
+  not new:
+    volume:
+      - {up.sh: "DC down\ndocker volume rm «shop_data¦-f \\\n  \"shop_data\"»\nDC up -d"}
+      - {up.sh: "«DC down -v¦halt() {\n  DC down --volumes\n}\nhalt»\nDC up -d"}
+      - {up.sh: "«DC down -v¦./halt.sh»\nDC up -d", halt.sh: "«¦DC down -v»"}
+      - {up.sh: "«DC down -v\nDC up -d¦»", bin/deploy.sh: "«¦DC down -v\nDC up -d»"}
+      - {up.sh: "DC down -v\nDC up -d", .gitlab-ci.yml: "«¦deploy:\n  script: ./up.sh»"}
+      - {up.sh: "«DC down -v\nDC up -d¦»", Jenkinsfile: "«¦node {\n  sh 'DC down -v'\n  sh 'DC up -d'\n}»"}
+      - {up.sh: "DC down -v\n«¦docker volume prune -af»\nDC up -d"}
+      - {up.sh: "case $1 in\n«new) DC down -v; DC up;;\nship) DC up;;¦ship) DC up;;\nnew) DC down -v; DC up;;»\nesac"}
+
+  Jenkins:
+    volume:
+      - Jenkinsfile: |-
+          pipeline {
+            agent { label 'kafka' } // it's the host
+            stages {
+              stage('Stop') { steps { sh 'DC down«¦ -v»' } }
+              stage('Ship') { steps { sh(label: 'start', script: "DC up -d") } }
+            }
+            post { failure { sh 'DC down' } }
+          }
+        finds: KL974 -v
+      - {Jenkinsfile: "node {\n  sh '''\n    DC down \\\n      «¦--volumes»\n    DC up -d\n  '''\n}", finds: KL974 --volumes}
+      - {ci/Jenkinsfile.live: "def c = 'DC'\nsh \"${c} down «¦-v»\"\nsh \"${c} up -d\"", finds: KL974 -v}
+      - {Jenkinsfile: "sshagent(['key']) {\n  sh \"ssh ${env.HOST} 'cd /srv/shop && DC down «¦-v» && DC up -d'\"\n}", finds: KL974 -v}
+      - {Jenkinsfile: "stage('A') {\n when { branch 'main' }\n steps { sh 'DC down «¦-v»' }\n}\nstage('B') {\n when { branch 'main' }\n steps { sh 'DC up -d' }\n}", finds: KL974 -v}
+      - {Jenkinsfile: "«¦sh './reset.sh'»\nsh 'DC up -d'", reset.sh: DC down -v, finds: KL974 -v}
+      - {Jenkinsfile: "«¦stage('A') {\n when { expression { params.NEW } }\n steps { sh 'DC down -v' }\n}»\nstage('B') { steps { sh 'DC up -d' } }"}
+      - {Jenkinsfile: "«¦if (params.NEW) {\n  sh 'DC down -v'\n}»\nsh 'DC up -d'"}
+      - {Jenkinsfile: "«¦if (params.NEW) sh 'DC down -v'»\nsh 'DC up -d'"}
+      - {Jenkinsfile: "«¦// sh 'DC down -v'\n/* sh 'DC down -v' */\necho 'DC down -v'»\nsh 'DC up -d'"}
+      - {Jenkinsfile: "«¦dir('site') { sh 'DC down -v' }»\nsh 'DC up -d'"}
+      - {Jenkinsfile: "«¦stage('A') {\n environment { COMPOSE_PROJECT_NAME = \"ci-${BUILD_ID}\" }\n steps { sh 'DC down -v' }\n}»\nsh 'DC up -d'"}
+      - {Jenkinsfile: "stage('Integration tests') { sh 'DC down «¦-v»; DC up -d' }"}
+      - {Jenkinsfile: "«¦stage('Build') { sh 'DC down -v; DC up -d' }\nstage('Test') { sh './check; DC down' }»"}
+      - {Jenkinsfile: "stage('Clean')\n{\n  sh 'DC down «¦-v»'\n}\nsh 'DC up -d'", finds: KL974 -v}
+      - {Jenkinsfile: "stages { stage('Run') { sh 'DC down «¦-v»; DC up -d' } }\npost { always { sh 'DC down' } }"}
+
+  pipelines and task runners:
+    volume:
+      - {WORKFLOW: "jobs:\n a:\n  runs-on: self-hosted\n  steps:\n  - run: |\n      DC down\n«¦      docker volume rm shop_data\n»  - run: DC up -d", finds: KL974 shop_data}
+      - {WORKFLOW: "jobs:\n a:\n  runs-on: self-hosted\n  steps:\n  - run: DC down «¦-v»\n b:\n  needs: a\n  runs-on: self-hosted\n  steps:\n  - run: DC up -d", finds: KL974 -v}
+      - {WORKFLOW: "jobs:\n a:\n  runs-on: ubuntu-24.04\n  steps:\n  - uses: appleboy/ssh-action@v1\n    with:\n     host: box\n     script: |\n      cd /srv/shop\n      DC down\n«¦      docker volume prune -af\n»      DC up -d", finds: KL974 volume prune}
+      - {WORKFLOW: "jobs:\n a:\n  runs-on: ubuntu-24.04\n  steps:\n  - run: DC down«¦; docker volume prune -af»\n  - run: DC up -d"}
+      - {WORKFLOW: "jobs:\n deploy:\n  runs-on: ubuntu-24.04\n  steps:\n  - run: DC down«¦; docker volume prune -af»\n  - run: DC up -d"}
+      - {WORKFLOW: "«¦jobs:\n a:\n  runs-on: ${{ matrix.os }}\n  steps:\n  - run: DC down -v\n  - run: DC up -d»"}
+      - {WORKFLOW: "«¦jobs:\n a:\n  runs-on: self-hosted\n  steps:\n  - run: DC down -v\n  - run: DC up -d\n  - if: always()\n    run: DC down»"}
+      - {WORKFLOW: "jobs:\n a:\n  runs-on: self-hosted\n  steps:\n«¦  - if: inputs.new\n    run: DC down -v\n»  - run: DC up -d"}
+      - {WORKFLOW: "jobs:\n a:\n  if: inputs.new\n  runs-on: self-hosted\n  steps:\n  - run: DC down «¦-v»\n b:\n  needs: a\n  runs-on: self-hosted\n  steps:\n  - run: DC up -d"}
+      - {.gitlab-ci.yml: "stages: [stop, ship]\nb:\n  stage: ship\n  script: DC up -d\nclean:\n  stage: stop\n  script: DC down «¦-v»", finds: KL974 -v}
+      - {.gitlab-ci.yml: ".base:\n  before_script: DC down «¦-v»\nship:\n  extends: .base\n  script: DC up -d", finds: KL974 -v}
+      - {.gitlab-ci.yml: "stages: [stop, ship]\nb:\n  stage: ship\n  script: DC up -d\nclean:\n  stage: stop\n  when: manual\n  script: DC down «¦-v»"}
+      - {.gitlab-ci.yml: "stages: [ship, stop]\nclean:\n  stage: stop\n  script: DC down «¦-v»\nb:\n  stage: ship\n  script: DC up -d"}
+      - {.gitlab-ci.yml: "a:\n  stage: build\n  script: [DC up -d, ./check, DC down «¦-v»]\nb:\n  stage: deploy\n  script: DC up -d"}
+      - {azure-pipelines.yml: "pool: kafka\njobs:\n- job: ship\n  steps:\n  - script: DC down «¦-v»\n  - script: DC up -d", finds: KL974 -v}
+      - {azure-pipelines.yml: "pool: {vmImage: ubuntu-latest}\njobs:\n- job: a\n  steps:\n  - script: DC down «¦-v»\n  - script: DC up -d"}
+      - {package.json: '{"scripts": {"deploy": "«¦DC down -v && »DC up -d"}}', finds: KL974 -v}
+      - {package.json: '{"scripts": {"db:reset": "DC down -v", "deploy": "«¦npm run db:reset && »DC up -d"}}', finds: KL974 -v}
+      - {package.json: '{"scripts": {"up": "DC up -d"«¦, "db:reset": "DC down -v && npm run up"»}}'}
+      - {justfile: "stop:\n  @DC down «¦-v»\n\n# Ships it.\nship tag='x': stop\n  TAG={{tag}} DC up -d", finds: KL974 -v}
+      - {justfile: "stop:\n  DC down «¦-v»\nship:\n  DC up -d"}
+      - {Taskfile.yml: "tasks:\n  clean:\n    cmds: [DC down -v]\n  ship:\n    cmds:\n«¦      - task: clean\n»      - DC up -d", finds: KL974 -v}
+      - {Taskfile.yml: "tasks:\n  clean:\n    cmds: [DC down -v]\n  try:\n    cmds:\n      - DC up -d\n«¦      - task: clean»"}
+
+  project name:
+    volume:
+      - {up.sh: "DC -p «shop¦store» up -d", finds: KL952 up}
+      - {up.sh: "DC -p \"«shop¦store»-$STAGE\" up -d", finds: KL952 up}
+      - {up.sh: "P=${P:-«shop¦store»}\nDC -p $P up -d", finds: KL952 up}
+      - {up.sh: "dc() { DC --project-name=«shop¦store» \"$@\"; }\ndc up -d", finds: KL952 up}
+      - {Jenkinsfile: "sh 'DC «¦-p store» up -d'", finds: KL952 up}
+      - {Jenkinsfile: "sh 'DC «¦-p shop» up -d'"}
+      - {up.sh: "DC -p shop-«$STAGE¦${STAGE}» up -d"}
+      - {up.sh: "DC -p shop-«$STAGE¦$TARGET» up -d"}
+      - {up.sh: "DC -p «shop¦$NAME» up -d"}
+    folder:
+      - {up.sh: "DC -p \"«shop¦store»-$STAGE\" up -d"}

@@ -1,0 +1,4 @@
+#!/bin/sh
+docker compose down
+docker compose up -d
+docker volume prune -af
