@@ -86,11 +86,20 @@ pub fn pair<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &'m Nod
         let is_in_stage = after.node(is).is_some_and(|node| Stage::of(after, node).is_some());
         let is_of_other_stage =
             Stage::of(before, was).and(was.process).is_some_and(|at| continued.contains(&at.deployment));
-        if !(is_in_stage && is_of_other_stage) {
+        let is_other_kind =
+            after.node(is).is_some_and(|node| are_in_other_kinds_of_stage(before, was, after, node));
+        if !(is_in_stage && is_of_other_stage || is_other_kind) {
             pairs.insert(is, was);
         }
     }
     pairs
+}
+
+/// Whether only one of two nodes in the same folder is in an assumed stage, or in a trial stage. Such a stage comes and goes with an
+/// overlay, and does not take the place of another one.
+fn are_in_other_kinds_of_stage(before: &Model, old: &Node, after: &Model, new: &Node) -> bool {
+    let stages = Stage::of(before, old).zip(Stage::of(after, new));
+    old.folder == new.folder && stages.is_some_and(|(was, is)| was.kind != is.kind)
 }
 
 /// New containers with the ids and addresses of hosts. They replace these, although the old property files may stay behind.

@@ -7,6 +7,9 @@ use reading::compose::{Basis, Starts};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Span, path};
 
+/// What a base is called if only a guess starts it alone, and its one overlay keeps the plain names.
+pub const BASE_ALONE: &str = "base";
+
 /// One of several ways to start the same nodes.
 #[derive(Debug, Clone)]
 pub struct Stage {
@@ -20,6 +23,20 @@ pub struct Stage {
     pub first: DeploymentRef,
     /// How it is known.
     pub basis: Basis,
+    /// Its part among stages of which one is assumed.
+    pub kind: StageKind,
+}
+
+/// The part of a stage, if only overlays for development, tests or staging show how its base is started.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum StageKind {
+    /// Neither of the others.
+    #[default]
+    Ordinary,
+    /// The files without those overlays. No command shows that they are started this way.
+    Assumed,
+    /// It has such an overlay, and another stage is assumed.
+    Trial,
 }
 
 /// A start, in a form that another revision can read.
@@ -37,6 +54,10 @@ pub struct Recorded {
     pub env_files: Vec<String>,
     /// Each as `NAME=value`.
     pub variables: Vec<String>,
+    /// One of its overlays is for development, tests or staging.
+    pub has_trial_overlay: bool,
+    /// Its command may be for another machine than the one of a developer.
+    pub is_remote: bool,
 }
 
 /// What is switched on at the same time, beside the services without a profile.

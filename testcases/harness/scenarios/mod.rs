@@ -34,6 +34,7 @@ mod summaries;
 mod supply;
 mod swarm_stacks;
 mod topic_edits;
+mod trial_overlays;
 mod unfollowed_commands;
 mod unread_deployments;
 mod variable_loops;
@@ -59,6 +60,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     trials.extend(sample::of(plain_values::trials()));
     trials.extend(sample::of(safety_nets::trials()));
     trials.extend(sample::of(swarm_stacks::trials()));
+    trials.extend(trial_overlays::trials());
     trials.extend(added_nodes::trials());
     trials.extend(topic_edits::trials());
     trials.extend(fail_on::trials());

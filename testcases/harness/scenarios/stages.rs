@@ -374,11 +374,17 @@ fn optional_port(c: &mut Complaints) {
             .replace("PORTS", ports);
         files.insert(format!("oak{id}/compose.yml"), with(&own, "KAFKA_NODE_ID", id));
     }
-    files.insert("oak1/compose.debug.yml".into(), "services:\n  kafka: {ports: ['9093:9093']}\n".into());
+    files.insert("oak1/compose.open.yml".into(), "services:\n  kafka: {ports: ['9093:9093']}\n".into());
     expect(&files, "warning KL240 oak1/compose.yml", c);
 
-    files.insert("oak1/up.sh".into(), "docker compose -f compose.yml -f compose.debug.yml up\n".into());
+    files.insert("oak1/up.sh".into(), "docker compose -f compose.yml -f compose.open.yml up\n".into());
     expect(&files, "", c);
+
+    // An overlay for debugging does not show that the host never runs without it.
+    let overlay = files.remove("oak1/compose.open.yml").unwrap();
+    files.insert("oak1/compose.debug.yml".into(), overlay);
+    files.insert("oak1/up.sh".into(), "docker compose -f compose.yml -f compose.debug.yml up\n".into());
+    expect(&files, "error KL240 oak1/compose.yml", c);
 }
 
 fn clients(c: &mut Complaints) {

@@ -8,6 +8,7 @@ use crate::base::diagnostic::deletion::real_name;
 use crate::base::nested::{self, Folder};
 use crate::base::path_base::PathBase;
 use crate::base::settings::Ignore;
+use model::stage::BASE_ALONE;
 use reading::source::path;
 
 /// Do the settings, or those that they extend, ignore this finding for one of its files or nodes?
@@ -47,6 +48,12 @@ fn nodes(finding: &Diagnostic) -> Vec<Cow<'_, str>> {
         && let Some(plain) = finding.workloads.first().or(finding.nodes.first())
     {
         names.push(path::child(path::parent(plain), former).into());
+    }
+    // Settings may still know these nodes as `base/kafka`.
+    if finding.help_layout.added_stages.is_in_assumed {
+        let in_base =
+            |name: &String| path::child(&path::child(path::parent(name), BASE_ALONE), path::file_name(name));
+        names.extend(finding.nodes.iter().map(|name| in_base(name).into()));
     }
     names
 }

@@ -342,6 +342,8 @@ impl<'s, 'l> Search<'s, 'l> {
         // A function of this name may add files.
         command.has_unread_source |= shell.defines(resolved.bare.name());
         command.is_remote = self.may_be_remote(shell, resolved, &variables);
+        command.hosts = resolved.hosts();
+        command.is_in_test = self.routine.purpose == Purpose::Test;
 
         Some(ComposeCall {
             span: resolved.command.span,

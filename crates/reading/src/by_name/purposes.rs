@@ -1,6 +1,6 @@
 //! What a file is for: a stage, a test, an example, or the program of somebody else.
 
-use super::is_among;
+use super::{is_among, words};
 use crate::source::path;
 
 const AT_HOME: [&str; 4] = ["dev", "develop", "development", "local"];
@@ -21,8 +21,25 @@ pub fn is_live(name: &str) -> bool {
     LIVE.contains(&name)
 }
 
+/// Whether a path or a name says that it is for development, debugging, tests or CI, as `compose.e2e.yml` does.
+pub fn is_for_development(name: &str) -> bool {
+    const OTHERS: [&str; 8] =
+        ["ci", "debug", "devcontainer", "e2e", "integration", "test", "testing", "tests"];
+    !is_for_production(name) && words(name).any(|word| is_among(word, &AT_HOME) || is_among(word, &OTHERS))
+}
+
+/// Whether a path or a name says that it is for development, or for another stage before production, such as `staging`.
+pub fn is_for_trials(name: &str) -> bool {
+    is_for_development(name) || !is_for_production(name) && words(name).any(is_stage)
+}
+
+/// Whether a path or a name has a word for production.
+pub fn is_for_production(name: &str) -> bool {
+    words(name).any(|word| is_among(word, &LIVE))
+}
+
 /// Whether a name or path says `prod` or `production`, and nothing that contradicts it, as `non-prod` and `examples/prod` do.
-pub fn names_production(name: &str) -> bool {
+pub fn is_clearly_production(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     let words = || name.split(|c: char| !c.is_ascii_alphabetic());
     let is_other_stage = |word: &str| is_stage(word) && !is_live(word);
@@ -157,7 +174,9 @@ pub fn is_for_base(name: &str) -> bool {
 
 /// Whether a folder of this name has the overlays of one stage or of several.
 pub fn is_for_overlays(name: &str) -> bool {
-    is_stage(name) || matches!(name, "overlays" | "overrides" | "stages" | "env" | "envs" | "environments")
+    is_stage(name)
+        || is_for_development(name) && words(name).count() == 1
+        || matches!(name, "overlays" | "overrides" | "stages" | "env" | "envs" | "environments")
 }
 
 /// Does this folder hold the scripts of those beside it?

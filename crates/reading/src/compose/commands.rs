@@ -43,6 +43,10 @@ pub struct Command {
     pub series: Option<Span>,
     /// See [`Start::is_remote`](super::Start::is_remote).
     pub is_remote: bool,
+    /// See [`Start::hosts`](super::Start::hosts).
+    pub hosts: Vec<String>,
+    /// See [`Start::is_in_test`](super::Start::is_in_test).
+    pub is_in_test: bool,
     /// Its shell may get the variables of a `.env` in a way that its values do not show.
     pub may_load_dotenv: bool,
     pub(super) is_stack: bool,

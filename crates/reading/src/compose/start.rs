@@ -47,6 +47,14 @@ pub struct Start {
     pub skips_dotenv: bool,
     /// Its command may start the project on another machine than the one of a developer.
     pub is_remote: bool,
+    /// The machines that its command names with `ssh`, `--context` or the like, from the outside in. They may have holes.
+    pub hosts: Vec<String>,
+    /// Its command is in a test, which throws the containers away.
+    pub is_in_test: bool,
+    /// One of its overlays is a *trial overlay*: one for development, debugging, tests, CI or staging.
+    pub has_trial_overlay: bool,
+    /// No command shows it. It is how the files would be started if they had no trial overlays.
+    pub is_assumed: bool,
 }
 
 /// Which containers a command creates.
@@ -160,6 +168,12 @@ impl Starts {
     /// The start with whose values the project was read, if each start lacks one of its env files.
     pub fn without_an_env_file(&self) -> Option<&Start> {
         self.all.first().filter(|_| self.all.iter().all(|start| start.missing_env_file().is_some()))
+    }
+
+    /// Whether the project is only there because of an [assumed](Start::is_assumed) start.
+    pub fn is_assumed(&self) -> bool {
+        self.all.iter().any(|start| start.is_assumed)
+            && self.all.iter().all(|start| start.is_assumed || start.basis == Basis::BaseAlone)
     }
 
     /// That of the surest one.

@@ -10,6 +10,8 @@ use crate::harness::support::{Complaints, case, run};
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("stored files: baseline of d0a51bf", |c| released_baseline(c, "d0a51bf")),
     ("stored files: baseline of 587c21a", |c| released_baseline(c, "587c21a")),
+    ("stored files: baseline of 01158a4 for overlays", |c| baseline_for_overlays(c, "01158a4")),
+    ("stored files: baseline of 2444b96 for overlays", |c| baseline_for_overlays(c, "2444b96")),
     ("stored files: deletions of d0a51bf", |c| released_deletions(c, "d0a51bf")),
     ("stored files: deletions of 587c21a", |c| released_deletions(c, "587c21a")),
     ("stored files: the deletion of one stage accepts no other", deletion_of_one_stage),
@@ -73,6 +75,20 @@ fn released_baseline(c: &mut Complaints, release: &str) {
         use_baseline_of(release, &folder);
         c.equal("as it was written", &"", &told(&folder, &KNOWN).as_str());
         c.lacks(&write_baseline(&folder, verb), &[TOKEN]);
+        c.equal(&format!("after {verb}"), &"", &told(&folder, &KNOWN).as_str());
+    }
+}
+
+/// Each release grouped these overlays into other stages than today's.
+fn baseline_for_overlays(c: &mut Complaints, release: &str) {
+    let folder = repository(&format!("overlays-{release}"));
+    copy_folder(&stored("overlays"), &folder);
+    c.has(&told(&folder, &[]), &["KL401", "KL501"]);
+
+    for verb in ["prune", "update"] {
+        run::write(&folder, BASELINE, fs::read(stored(release).join("overlays-baseline.json")).unwrap());
+        c.equal("as it was written", &"", &told(&folder, &KNOWN).as_str());
+        write_baseline(&folder, verb);
         c.equal(&format!("after {verb}"), &"", &told(&folder, &KNOWN).as_str());
     }
 }

@@ -14,6 +14,8 @@ use super::mask::HIDDEN;
 use super::own_commands::CREATE_BASELINE;
 use super::{Code, Diagnostic, Effect, Severity, party};
 use crate::base::path_base::PathBase;
+use model::stage::BASE_ALONE;
+use reading::by_name;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::{Order as _, distinct};
 use reading::source::{Sources, path};
@@ -28,6 +30,11 @@ pub(crate) const PLAIN_START: &str = "default";
 /// Whether an entry means a start without `-f` by this name of a stage.
 pub(crate) fn is_plain_start(stage: &str) -> bool {
     stage == PLAIN_START || stage == "override"
+}
+
+/// Whether an entry means the base or production by this name of a stage.
+fn is_main_stage(stage: &str) -> bool {
+    is_plain_start(stage) || stage == BASE_ALONE || by_name::is_for_production(stage)
 }
 
 /// Known findings, by fingerprint.
@@ -74,6 +81,9 @@ struct Known {
     /// Empty if the project had only one way to start. An entry without it hides its finding in any stage.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     stages: Option<BTreeSet<String>>,
+    /// The stages that earlier releases did not check were checked too, so `stages` is complete.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    all_stages_checked: bool,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     topics: BTreeSet<String>,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
@@ -136,7 +146,17 @@ impl Known {
         let new = finding.keys.iter().skip(1).filter(|key| !self.other_keys.contains(*key)).count();
         // A key that was hidden may be shown now.
         let is_revealed = self.other_keys.contains(HIDDEN) && !finding.keys.iter().any(|key| key == HIDDEN);
-        was >= Some(finding.severity) && new <= usize::from(is_revealed) && self.has_nodes_of(finding)
+        let is_as_severe = was >= Some(finding.severity) || self.was_lowered_in_base(finding);
+        is_as_severe && new <= usize::from(is_revealed) && self.has_nodes_of(finding)
+    }
+
+    /// Earlier releases lowered a finding that only the base had, because an overlay corrected it. The user's files are no worse.
+    fn was_lowered_in_base(&self, finding: &Diagnostic) -> bool {
+        let added = &finding.help_layout.added_stages;
+        let is_only_in = |name: &str| self.stages.as_ref().is_some_and(|stages| stages.iter().eq([name]));
+        !self.all_stages_checked
+            && (is_only_in(BASE_ALONE) && !added.names.is_empty()
+                || is_only_in(PLAIN_START) && added.is_in_assumed)
     }
 
     fn has_nodes_of(&self, finding: &Diagnostic) -> bool {
@@ -262,6 +282,7 @@ impl Baseline {
             other_keys: d.keys.iter().skip(1).cloned().collect(),
             nodes: d.owner().map(|_| nodes_of(d)),
             stages: d.help_layout.stages.clone(),
+            all_stages_checked: d.help_layout.added_stages.has_any,
             severity: Some(d.severity.name().to_owned()),
             effect: Some(d.effect.name().to_owned()),
             topics: names_of(d, Kind::Topic),
@@ -309,15 +330,30 @@ impl Baseline {
     }
 
     fn has_stages_of(&self, entry: &Known, finding: &Diagnostic) -> bool {
-        let (Some(known), Some(found)) = (&entry.stages, &finding.help_layout.stages) else { return true };
+        let layout = &finding.help_layout;
+        let (Some(own), Some(found)) = (&entry.stages, &layout.stages) else { return true };
+        let known = self.stages.get(&entry.subject()).filter(|_| !own.is_empty()).unwrap_or(own);
+        let added = &layout.added_stages;
+        let is_outdated = added.has_any && !entry.all_stages_checked;
+        // The overlays for development and tests inherit what is known about their base. In an outdated entry, they may have other names.
+        if (added.has_assumed || is_outdated)
+            && (known.is_empty() || known.iter().any(|name| is_main_stage(name)))
+        {
+            return true;
+        }
+
+        let mut new = found - known;
+        if is_outdated && known.is_disjoint(&added.names) && !known.is_disjoint(found) {
+            new = &new - &added.names;
+        }
         // The only start of a project has no name, so it may be any one of today's stages.
         if known.is_empty() {
-            return found.len() <= 1;
+            return new.iter().filter(|stage| !by_name::is_for_development(stage)).count() <= 1;
         }
         // A line in a guide or an override file for another service is enough to make the plain start a stage.
-        let counts = |stage: &&String| finding.help_layout.is_in_proven_plain_start || !is_plain_start(stage);
-        let all = self.stages.get(&entry.subject()).unwrap_or(known);
-        found.iter().filter(counts).all(|stage| all.contains(stage))
+        let plain_start_counts =
+            layout.is_in_proven_plain_start || entry.all_stages_checked && added.is_in_assumed;
+        !new.iter().any(|stage| plain_start_counts || !is_plain_start(stage))
     }
 
     /// The stages that `entry` keeps, now that its finding is the `current` one.

@@ -13,6 +13,8 @@ pub(crate) struct Fingerprints {
     counts: HashMap<u64, u64>,
     /// The fingerprints of findings from which others may be split off.
     leaders: HashMap<(u64, Span), u64>,
+    /// The fingerprint of the first of the findings that are numbered together and have the same place.
+    firsts: HashMap<(u64, Span), u64>,
 }
 
 impl Fingerprints {
@@ -48,7 +50,7 @@ impl Fingerprints {
         let base = fingerprint(d.rule(), &path, d.owner(), &d.keys);
         let Some(party) = party::of(d).first() else {
             d.fingerprint = numbered(base, self.count(base));
-            return;
+            return self.share_between_stages(d, base);
         };
         let of_party = mix(mix(base, b"\0"), party.name.as_bytes());
         let rank = self.count(of_party);
@@ -62,6 +64,16 @@ impl Fingerprints {
         } else {
             d.fingerprint = numbered(base, self.count(base));
             self.leaders.insert((base, d.found_at()), d.fingerprint);
+            self.share_between_stages(d, base);
+        }
+    }
+
+    /// A stage that an earlier release did not check may have the same problem with other values, and take its number. So a baseline
+    /// also knows each of these findings by the fingerprint of the first.
+    fn share_between_stages(&mut self, d: &mut Diagnostic, base: u64) {
+        if d.help_layout.added_stages.has_any && d.help_layout.former_key.is_none() {
+            let first = *self.firsts.entry((base, d.found_at())).or_insert(d.fingerprint);
+            d.former_fingerprint = (first != d.fingerprint).then_some(first);
         }
     }
 

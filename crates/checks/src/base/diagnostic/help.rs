@@ -85,6 +85,7 @@ pub struct HelpLayout {
     pub(crate) stages: Option<BTreeSet<String>>,
     /// A script or the user runs the plain start that is among those stages, so it is no mere guess.
     pub(crate) is_in_proven_plain_start: bool,
+    pub(crate) added_stages: AddedStages,
     pub(crate) parties: super::concerned::Parties,
     /// With parties: a fingerprint for which only their own findings are numbered.
     pub(crate) series: Option<u64>,
@@ -94,6 +95,28 @@ pub struct HelpLayout {
     pub(crate) found_at: Option<Span>,
     /// The other findings of the same slip.
     pub(crate) notes: Vec<super::Diagnostic>,
+}
+
+/// How a finding relates to the stages that the release which wrote a baseline may not have checked.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct AddedStages {
+    /// The stored names of those that have the finding.
+    pub(crate) names: BTreeSet<String>,
+    /// One of those is [assumed](model::stage::StageKind::Assumed).
+    pub(crate) is_in_assumed: bool,
+    /// Its project has such a stage, whether or not that stage has the finding.
+    pub(crate) has_any: bool,
+    /// Its project has an assumed stage.
+    pub(crate) has_assumed: bool,
+}
+
+impl AddedStages {
+    fn absorb(&mut self, other: &mut AddedStages) {
+        self.names.append(&mut other.names);
+        self.is_in_assumed |= other.is_in_assumed;
+        self.has_any |= other.has_any;
+        self.has_assumed |= other.has_assumed;
+    }
 }
 
 /// The slips that a finding follows from.
@@ -112,6 +135,7 @@ impl HelpLayout {
         self.parties.absorb(&mut other.parties);
         self.is_worsened |= other.is_worsened;
         self.is_in_proven_plain_start |= other.is_in_proven_plain_start;
+        self.added_stages.absorb(&mut other.added_stages);
         if let Some(stages) = other.stages.take() {
             self.stages.get_or_insert_default().extend(stages);
         }

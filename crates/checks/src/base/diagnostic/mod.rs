@@ -29,6 +29,7 @@ pub use code::{Code, Meta};
 pub use deletion::{Deletion, real_name};
 pub(crate) use fingerprints::Fingerprints;
 pub use grades::{Effect, RefusedBy, Safety, Severity};
+pub(crate) use help::AddedStages;
 pub(crate) use help::Blamed;
 pub use help::{HelpLayout, HelpPart, ProgramOption, Remedy, paragraphs};
 use knowledge::kafka::setting::Setting;

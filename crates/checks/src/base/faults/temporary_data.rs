@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use model::spread::spans_machines;
-use reading::by_name::names_production;
+use reading::by_name::is_clearly_production;
 
 const NAMED_PRODUCTION: &str = "kraftlint assumes from its name that this cluster is for production. If so, set `deployment = \"prod\"` \
     in kraftlint.toml, which turns on the other production checks too. If its data is disposable, set `deployment = \"dev\"`.";
@@ -64,8 +64,8 @@ fn is_named_production<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
     // The name of a cluster depends on the PATH that is checked, so the paths of its files count too.
     let base = &cx.settings.path_base;
     let is_in_production_file =
-        |node: &Node| names_production(&base.path(cx.sources.name(cx.sources.origin(node.anchor).file)));
-    names_production(&cluster.name)
+        |node: &Node| is_clearly_production(&base.path(cx.sources.name(cx.sources.origin(node.anchor).file)));
+    is_clearly_production(&cluster.name)
         || matches!(path::file_name(&base.folder), "prod" | "production")
         || cx.nodes(cluster).all(is_in_production_file)
 }

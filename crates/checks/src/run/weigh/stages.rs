@@ -1,9 +1,10 @@
 //! A guessed way to start Compose gives no error that another plausible one would not.
 
+use super::unset;
 use crate::base::prelude::*;
 use model::Clusters;
-use model::doubts::{About, Doubt};
-use model::stage::{Stage, Stages};
+use model::doubts::{About, Doubt, Program};
+use model::stage::{Stage, StageKind, Stages};
 use reading::compose::Basis;
 
 const SETTLE: &str = "To say which files you use together, pass them with -f, or list them in a [[project]] in kraftlint.toml.";
@@ -35,17 +36,26 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
         }
     }
 
+    let count_of =
+        |finding: &Finding| with_fault.get(&(finding.code, finding.primary.span)).map_or(0, HashSet::len);
+    let incomplete: HashSet<ClusterRef> = found
+        .iter()
+        .filter(|finding| count_of(finding) == 1 && shows_incomplete_base(finding, cx.model))
+        .filter_map(cluster_of)
+        .collect();
+
     let mut doubts = HashMap::default();
     for (position, finding) in found.iter().enumerate() {
         let Some((at, cluster)) = cluster_of(finding).and_then(|at| Some((at, clusters.get(at)?))) else {
             continue;
         };
         let Some(stage) = Stage::of_cluster(cx.model, cluster) else { continue };
-        let count = with_fault.get(&(finding.code, finding.primary.span)).map_or(0, HashSet::len);
+        let count = count_of(finding);
         let outside =
             finding.labels().map(|(label, _)| label.span.file).find(|file| homes.get(file) > Some(&count));
 
-        let (about, text) = match (basis(cx.model, cluster), outside) {
+        let own_basis = if incomplete.contains(&at) { Basis::BaseAlone } else { basis(cx.model, cluster) };
+        let (about, text) = match (own_basis, outside) {
             (Basis::BaseAlone, _) if count == 1 => (
                 // If the other hosts run without an overlay, this one probably does too.
                 if finding.is_founding() && has_plain_host(cx.model, cluster) {
@@ -83,6 +93,16 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
         doubts.insert(position, Doubt::assumed(about, text));
     }
     doubts
+}
+
+/// Whether a node of an assumed stage does not start because it lacks a setting. If the overlays supply that setting, the base was
+/// probably never meant to run by itself. That does not hold for a base that is named after production.
+fn shows_incomplete_base(finding: &Finding, model: &Model) -> bool {
+    let Some(node) = finding.nodes.first().and_then(|at| model.node(*at)) else { return false };
+    let is_assumed = |stage: &Stage| stage.kind == StageKind::Assumed && stage.basis != Basis::StageName;
+    Stage::of(model, node).is_some_and(is_assumed)
+        && finding.effect == Effect::RefusesStart
+        && unset::is_needed(finding, Program::Node(node.at), model)
 }
 
 /// Such a host has no start of its own in this stage.

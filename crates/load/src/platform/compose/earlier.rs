@@ -7,7 +7,7 @@ use super::{Started, nodes};
 use crate::shared::prelude::*;
 use model::DeploymentRef;
 use model::stage::{Recorded, Stages};
-use reading::compose::{Basis, Start};
+use reading::compose::{Basis, Start, stage_in};
 
 /// An earlier start, with its project.
 type Old = (DeploymentRef, Recorded);
@@ -47,6 +47,8 @@ fn recorded(sources: &Sources, start: &Start) -> Recorded {
         files: start.files.iter().map(|file| sources.name(*file).to_owned()).collect(),
         env_files: start.env_files.clone(),
         variables: start.variables.iter().map(|(name, value)| format!("{name}={value}")).collect(),
+        has_trial_overlay: start.has_trial_overlay,
+        is_remote: start.is_remote,
     }
 }
 
@@ -150,12 +152,18 @@ fn match_rest(reader: &mut Reader<'_>, all: &mut [Started], news: &mut [New<'_>]
         news.iter_mut().filter(|new| !matched.contains(&new.project) && new.start.basis != Basis::BaseAlone)
     {
         let in_use = new.related.iter().copied().filter(|(_, old)| old.basis != Basis::BaseAlone);
+        if in_use.clone().any(|(_, old)| differ_by_guessed_test_overlay(old, &new.recorded)) {
+            continue;
+        }
         let gone = most_like(in_use.clone().filter(|(was, _)| !continued.contains(was)), &new.recorded);
         let had_stages = distinct(in_use.clone().map(|(was, _)| *was)).len() > 1;
 
         new.was = match (gone, new.start.basis) {
             (Some((_, old)), _) if only_names_old_files(reader, old, &new.recorded) => None,
+            // Nothing shows that the base takes the place of a deployment on another machine.
+            (Some((_, old)), _) if old.is_remote && new.start.is_assumed => None,
             (Some(_), _) => gone,
+            (None, _) if new.start.has_trial_overlay => None,
             // Such an overlay may well go on top of what runs.
             (None, Basis::Stacked | Basis::Mentioned) => most_like(in_use, &new.recorded),
             (None, Basis::Rival) if !had_stages => most_like(in_use, &new.recorded),
@@ -172,6 +180,20 @@ fn match_rest(reader: &mut Reader<'_>, all: &mut [Started], news: &mut [New<'_>]
             continued.insert(*was);
         }
     }
+}
+
+/// Whether one start is the other with an overlay such as `compose.e2e.yml` on top. Such an overlay has no stage, so it is guessed to go
+/// with each of them. Adding or deleting it changes nothing that runs.
+fn differ_by_guessed_test_overlay(old: &Recorded, new: &Recorded) -> bool {
+    let (fewer, more) = if old.files.len() < new.files.len() { (old, new) } else { (new, old) };
+    let is_test_overlay = |file: &String| {
+        let name = path::relative(file, &more.folder);
+        by_name::is_for_development(&name) && stage_in(&name).is_none()
+    };
+    more.basis.is_guess()
+        && fewer.files.len() < more.files.len()
+        && fewer.files.iter().all(|file| more.files.contains(file))
+        && more.files.iter().filter(|file| !fewer.files.contains(file)).all(is_test_overlay)
 }
 
 /// A new command shows that the earlier stack was a wrong guess. That is no change to what runs.
@@ -195,6 +217,7 @@ fn as_it_was(reader: &Reader<'_>, old: &Recorded, like: &Start) -> Option<Start>
         home: like.home.clone(),
         files,
         env_files,
+        has_trial_overlay: old.has_trial_overlay,
         ..Start::default()
     })
 }
@@ -228,9 +251,10 @@ fn carry_over(reader: &mut Reader<'_>, all: &mut Vec<Started>, news: &[New<'_>])
 
     for (was, (old, new)) in left {
         // An overlay is gone, and the base is all that is left to start.
-        let is_successor = old.basis == Basis::Stacked
+        let is_last = old.basis == Basis::Stacked
             || new.start.basis == Basis::Stacked
                 && new.was.is_some_and(|(_, own)| own.basis == Basis::BaseAlone);
+        let is_successor = is_last && !old.has_trial_overlay;
         let start = as_it_was(reader, old, &new.start).or_else(|| is_successor.then(|| new.start.clone()));
         if let (Some(start), Some(like)) = (start, all.get(new.project)) {
             let copy = like.again(reader, start);

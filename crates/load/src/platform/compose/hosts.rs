@@ -6,7 +6,7 @@ use super::stages::{self, Shared};
 use super::{Started, nodes};
 use crate::platform::copies;
 use crate::shared::prelude::*;
-use model::stage::{Stage, Stages};
+use model::stage::{Stage, StageKind, Stages};
 use model::{DeploymentRef, Host};
 use reading::budget::Budget;
 use reading::compose::{Basis, Project, stage_in};
@@ -139,22 +139,23 @@ fn drop_base_of_placeholders(all: &[Started], group: &mut Vec<Member>) {
 /// A stage of one host runs with the other hosts as they are. So those that lack the stage are read once more for it.
 pub(super) fn add_peers(reader: &mut Reader<'_>, all: &mut Vec<Started>) {
     let budget = Budget::default();
-    for (at, name, basis) in missing_peers(all, &budget) {
+    for MissingPeer { at, name, basis, kind } in missing_peers(all, &budget) {
         let Some(peer) = all.get_mut(at) else { continue };
         if !budget.keep(peer.project.services.len() * 4 * copies::BYTES_OF_NODE) {
             continue;
         }
         if peer.stage.is_none() {
             let (title, first) = (stages::title(&reader.sources, &peer.whole()), DeploymentRef::default());
-            peer.stage =
-                Some(Stage { name: String::new(), title, own_file: None, first, basis: peer.starts.basis() });
+            let (basis, kind) = (peer.starts.basis(), StageKind::Ordinary);
+            peer.stage = Some(Stage { name: String::new(), title, own_file: None, first, basis, kind });
             peer.family = at;
         }
 
         let mut copy = peer.again(reader, peer.whole());
         copy.starts.all.clear();
         copy.earlier = peer.earlier.map(|was| earlier_copy(reader, was, &name).unwrap_or(was));
-        (copy.stage, copy.family) = (peer.stage.clone().map(|own| Stage { name, basis, ..own }), peer.family);
+        (copy.stage, copy.family) =
+            (peer.stage.clone().map(|own| Stage { name, basis, kind, ..own }), peer.family);
         all.push(copy);
     }
 }
@@ -169,8 +170,15 @@ pub(super) fn earlier_copy(
     stages.iter().find(|(_, stage)| stage.first == first && stage.name == name).map(|(at, _)| *at)
 }
 
-/// The position of each, with the name and the basis of the stage that it lacks.
-fn missing_peers(all: &[Started], budget: &Budget) -> Vec<(usize, String, Basis)> {
+/// The position of a host, and the stage that it lacks.
+struct MissingPeer {
+    at: usize,
+    name: String,
+    basis: Basis,
+    kind: StageKind,
+}
+
+fn missing_peers(all: &[Started], budget: &Budget) -> Vec<MissingPeer> {
     if all.iter().all(|one| one.stage.is_none()) {
         return Vec::new();
     }
@@ -191,7 +199,13 @@ fn missing_peers(all: &[Started], budget: &Budget) -> Vec<(usize, String, Basis)
             }
             for (peer_at, peer, needy) in [(*other_at, other, one), (*at, one, other)] {
                 if present.insert((family(peer_at, peer), name(needy))) {
-                    missing.push((peer_at, name(needy), needy.starts.basis()));
+                    let kind = needy.stage.as_ref().map(|stage| stage.kind).unwrap_or_default();
+                    missing.push(MissingPeer {
+                        at: peer_at,
+                        name: name(needy),
+                        basis: needy.starts.basis(),
+                        kind,
+                    });
                 }
             }
         }

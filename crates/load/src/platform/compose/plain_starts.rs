@@ -7,7 +7,7 @@ use crate::shared::plain_values::{self, CallIndex, KnownStarts, Source};
 use crate::shared::prelude::*;
 use model::DeploymentRef;
 use model::doubts::About;
-use model::stage::{ReplacedValues, Stage};
+use model::stage::{ReplacedValues, Stage, StageKind};
 use reading::compose::{Basis, Start};
 
 /// The name of its stage, or the end of that name if its files have several.
@@ -101,6 +101,7 @@ fn stage_beside(
         own_file: None,
         first: DeploymentRef::default(),
         basis: start.basis,
+        kind: StageKind::Ordinary,
     };
     if known.stage.is_none() {
         (known.stage, known.family) = (Some(stage(String::new(), &stages::surest(known))), position);

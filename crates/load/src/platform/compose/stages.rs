@@ -3,12 +3,9 @@
 use super::{Started, nodes};
 use crate::shared::prelude::*;
 use model::DeploymentRef;
-use model::stage::Stage;
+use model::stage::{BASE_ALONE, Stage, StageKind};
 use reading::compose::{Basis, Start, is_default_file, stage_in};
 use reading::sort::Union;
-
-/// What a base is called if only a guess starts it alone, and its one overlay keeps the plain names.
-const BASE: &str = "base";
 
 /// With more files, a title only has the first and the last two.
 const MAX_IN_TITLE: usize = 4;
@@ -48,6 +45,7 @@ pub(super) fn name(sources: &Sources, all: &mut [Started], family: &[usize]) {
     let has_one_overlay = family.len() == 2
         && members().any(|one| one.starts.basis() == Basis::BaseAlone)
         && members().all(|one| !one.whole().has_values());
+    let has_assumed = members().any(|one| one.starts.is_assumed());
 
     let mut taken: HashSet<String> = members().filter_map(|one| one.name.clone()).collect();
     for at in family {
@@ -58,7 +56,7 @@ pub(super) fn name(sources: &Sources, all: &mut [Started], family: &[usize]) {
         let name = match (&one.name, basis) {
             (Some(name), _) => name.clone(),
             (_, Basis::User) => String::new(),
-            (_, Basis::BaseAlone) if has_one_overlay => BASE.to_owned(),
+            (_, Basis::BaseAlone) if has_one_overlay => BASE_ALONE.to_owned(),
             _ if has_one_overlay => String::new(),
             _ => first_free(possible_names(sources, &start, &own), &mut taken),
         };
@@ -69,6 +67,11 @@ pub(super) fn name(sources: &Sources, all: &mut [Started], family: &[usize]) {
             own_file,
             first: DeploymentRef::default(),
             basis,
+            kind: match () {
+                () if one.starts.is_assumed() => StageKind::Assumed,
+                () if has_assumed && start.has_trial_overlay => StageKind::Trial,
+                () => StageKind::Ordinary,
+            },
         });
         one.family = family.first().copied().unwrap_or_default();
     }
@@ -117,13 +120,16 @@ fn possible_names(sources: &Sources, start: &Start, own: &[FileId]) -> Vec<Strin
         let name = sources.name(*file);
         is_default_file(path::file_name(name)) && path::parent(name) == start.folder
     };
-    let is_plain = start.basis == Basis::Dotenv || start.variables.is_empty() && own.iter().all(is_default);
+    let stage = stage_in(&words.join("-"));
+    let is_plain = start.basis == Basis::Dotenv
+        || start.variables.is_empty() && own.iter().all(is_default)
+        || start.is_assumed && start.basis != Basis::Rival && stage.is_none();
     let name = match words.as_slice() {
-        [] => BASE.to_owned(),
+        [] => BASE_ALONE.to_owned(),
         [_, _, .., last] => last.clone(),
         few => few.join("-"),
     };
-    is_plain.then(String::new).into_iter().chain(stage_in(&words.join("-"))).chain([name]).collect()
+    is_plain.then(String::new).into_iter().chain(stage).chain([name]).collect()
 }
 
 /// `prod` for `docker-compose.prod.yml`, `.env.prod` and `prod/compose.yml`.

@@ -58,7 +58,8 @@ pub(super) fn share_out(
     let of_hosts: HashSet<&[FileId]> =
         hosts.iter().filter_map(|(at, _)| Some(&*projects.get(*at)?.project.files)).collect();
     let is_template = |one: &Started| {
-        of_hosts.contains(&*one.project.files) || !hosts.is_empty() && one.starts.basis() == Basis::BaseAlone
+        let is_bare_base = one.starts.basis() == Basis::BaseAlone || one.starts.is_assumed();
+        of_hosts.contains(&*one.project.files) || !hosts.is_empty() && is_bare_base
     };
     replaced.extend(base.iter().filter(|at| projects.get(**at).is_some_and(is_template)));
     hosts
@@ -66,10 +67,14 @@ pub(super) fn share_out(
 
 fn users(sources: &Sources, projects: &[Started], base: &[usize], target: &Target) -> Vec<usize> {
     let own = target.env_files.last();
+    // If it is only assumed that the base runs by itself, the hosts may just as well run it with an overlay.
+    let is_for_all =
+        !target.is_stage && base.iter().filter_map(|at| projects.get(*at)).any(|one| one.starts.is_assumed());
+    let has_no_stage = |one: &Started| stages_of(sources, &one.project).next().is_none();
     let tests: [&dyn Fn(&Started) -> bool; 4] = [
         &|one| one.starts.all.iter().any(|start| own.is_some_and(|own| is_started_with(sources, start, own))),
         &|one| has_overlay_for(sources, &one.project, target),
-        &|one| one.starts.basis() != Basis::BaseAlone && stages_of(sources, &one.project).next().is_none(),
+        &|one| one.starts.basis() != Basis::BaseAlone && (is_for_all || has_no_stage(one)),
         &|one| one.starts.basis() != Basis::BaseAlone || base.len() == 1,
     ];
 

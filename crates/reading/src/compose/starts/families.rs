@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::guess::Part;
-use super::merge::{Parts, Way};
+use super::merge::{Parts, Way, has_trial_overlay};
 use super::outline::unset;
 use super::resolve::Resolver;
 use super::search::{self, Family};
@@ -201,8 +201,13 @@ impl Finder<'_> {
                     && !start.has_values()
                     && !start.skips_dotenv
             };
-            let has_choice =
-                only.project.files.len() > 1 && only.starts.all.is_empty() && self.may_have_overlay(only);
+            let is_trial = |file: &FileId| by_name::is_for_trials(self.store.sources.name(*file));
+            let has_choice = match only.starts.basis() {
+                Basis::Dotenv => only.project.files.iter().skip(1).any(is_trial),
+                _ => {
+                    only.project.files.len() > 1 && only.starts.all.is_empty() && self.may_have_overlay(only)
+                }
+            };
             if !has_choice && family.commands.iter().all(is_plain) {
                 only.starts.all.extend(family.commands);
                 return family.stacks.into_iter().map(|(stack, _)| stack).collect();
@@ -240,7 +245,8 @@ impl Finder<'_> {
                 files: vec![file],
                 ..Spec::default()
             });
-            parts.insert(file, Part::new(file, name.strip_prefix(&top).unwrap_or(&name), &alone, known));
+            let name = name.strip_prefix(&top).unwrap_or(&name);
+            parts.insert(file, Part::new(file, name, &alone, known, &family.commands));
         }
         parts
     }
@@ -255,8 +261,14 @@ impl Finder<'_> {
         let independent: HashSet<FileId> =
             independent.filter_map(|stack| stack.project.files.first().copied()).collect();
 
+        let shown = ways.iter().filter(|way| !way.is_assumed());
+        let unset_in_shown: HashSet<String> = shown.flat_map(|way| &way.outline.unset).cloned().collect();
+
         let mut projects = Vec::new();
-        for Way { mut whole, starts, mut loaded, .. } in ways {
+        for Way { mut whole, mut starts, mut loaded, .. } in ways {
+            for start in &mut starts {
+                start.has_trial_overlay = has_trial_overlay(start, parts);
+            }
             // Merging must not change the order of files that are only stacked.
             if starts.iter().all(|start| start.basis.is_guess())
                 && let Some(stack) = stacks().find(|stack| is_reordered(&stack.project.files, &whole.files))
@@ -271,6 +283,15 @@ impl Finder<'_> {
                 needs_env_files,
                 ..project.starts
             };
+            if project.starts.is_assumed() {
+                // If each known start sets a variable, so does whoever starts the base.
+                project.project.problems.retain(|problem| match problem {
+                    Problem::Unset { name, .. } | Problem::Required { name, .. } => {
+                        unset_in_shown.contains(name)
+                    }
+                    _ => true,
+                });
+            }
             projects.push(project);
         }
         parts.keys().for_each(|file| self.store.forget(*file));

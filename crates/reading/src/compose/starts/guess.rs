@@ -6,7 +6,8 @@
 use std::collections::BTreeMap;
 
 use super::outline::{self, Key};
-use super::{Basis, Known, Purpose};
+use super::{Basis, Known, Purpose, Start};
+use crate::by_name;
 use crate::compose::fragments::{amends, claims};
 use crate::compose::load::Loaded;
 use crate::compose::recognise::OVERRIDE;
@@ -21,6 +22,8 @@ const DEFAULT_STAGE: &str = "override";
 pub(super) struct Part {
     pub(super) file: FileId,
     pub(super) stage: Option<String>,
+    /// As an overlay, it is for development, debugging, tests, CI or staging.
+    pub(super) is_trial: bool,
     pub(super) services: HashSet<String>,
     pub(super) nodes: Vec<String>,
     /// The services with which Compose starts others.
@@ -36,7 +39,7 @@ pub(super) struct Part {
 
 impl Part {
     /// `name` is its path below the folder that it shares with its base.
-    pub(super) fn new(file: FileId, name: &str, alone: &Loaded, known: &Known) -> Part {
+    pub(super) fn new(file: FileId, name: &str, alone: &Loaded, known: &Known, commands: &[Start]) -> Part {
         let services = &alone.project.services;
         let mut values = Vec::new();
         for service in services {
@@ -51,9 +54,12 @@ impl Part {
         }
 
         let by_default = OVERRIDE.contains(&path::file_name(name)).then(|| DEFAULT_STAGE.to_owned());
+        let stage = stage_in(name).or(by_default);
         Part {
             file,
-            stage: stage_in(name).or(by_default),
+            is_trial: by_name::is_for_trials(name)
+                || stage.is_none() && is_only_started_in_tests(file, commands),
+            stage,
             services: services.iter().map(|service| service.name.to_string()).collect(),
             nodes: services
                 .iter()
@@ -75,6 +81,15 @@ impl Part {
     pub(super) fn is_override(&self) -> bool {
         self.stage.as_deref() == Some(DEFAULT_STAGE)
     }
+
+    pub(super) fn is_for_production(&self) -> bool {
+        self.stage.as_deref().is_some_and(by_name::is_live)
+    }
+}
+
+fn is_only_started_in_tests(file: FileId, commands: &[Start]) -> bool {
+    let users = || commands.iter().filter(|start| start.files.contains(&file));
+    users().any(|start| start.is_in_test) && users().all(|start| start.basis == Basis::Mentioned)
 }
 
 /// The files on top of one base.

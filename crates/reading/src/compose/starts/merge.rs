@@ -33,11 +33,26 @@ impl Way {
         self.starts.iter().any(|start| start.basis.is_proved())
     }
 
+    pub(super) fn is_assumed(&self) -> bool {
+        self.starts.iter().any(|start| start.is_assumed)
+    }
+
+    /// Whether only its files suggest that the base runs by itself, and none of them is named after production.
+    fn is_assumed_base(&self) -> bool {
+        self.is_assumed() && self.is_only(&[Basis::Stacked, Basis::BaseAlone])
+    }
+
     /// Is it just the base of `other`, without something that its nodes need?
     fn is_unfinished(&self, other: &Way) -> bool {
         let (own, theirs) = (&self.outline.required, &other.outline.required);
         own.values().all(|file| other.whole.files.contains(file))
             && theirs.keys().any(|key| self.outline.nodes.contains_key(&key.0) && !own.contains_key(key))
+    }
+
+    /// Whether `other` has the same files and further ones, without which its nodes are not a cluster.
+    fn is_completed_by(&self, other: &Way) -> bool {
+        self.whole.files.iter().all(|file| other.whole.files.contains(file))
+            && self.outline.is_completed_by(&other.outline)
     }
 
     fn accepts(&self, other: &Way, parts: &Parts) -> bool {
@@ -62,6 +77,10 @@ impl Way {
             && other.is_proved()
             && (are_alternatives(&only_own, &only_theirs)
                 || !agree(&self.outline.clients, &other.outline.clients))
+        {
+            return false;
+        }
+        if (self.is_assumed() || other.is_assumed()) && !agree(&self.outline.clients, &other.outline.clients)
         {
             return false;
         }
@@ -106,6 +125,10 @@ fn only_in<'p>(one: &Start, other: &Start, parts: &'p Parts) -> Vec<&'p Part> {
     one.files.iter().filter(|file| !other.files.contains(file)).filter_map(|file| parts.get(file)).collect()
 }
 
+pub(super) fn has_trial_overlay(start: &Start, parts: &Parts) -> bool {
+    start.files.iter().skip(1).filter_map(|file| parts.get(file)).any(|part| part.is_trial)
+}
+
 pub(super) fn home(start: &Start) -> &str {
     start.home.as_ref().unwrap_or(&start.folder)
 }
@@ -130,12 +153,17 @@ pub(super) fn drop_unfinished(ways: &mut Vec<Way>) {
         if !has_dotenv && filled.is_some_and(|other| !way.outline.unset.is_subset(&other.outline.unset)) {
             return false;
         }
-        if way.is_only(&[Basis::BaseAlone])
+        if (way.is_only(&[Basis::BaseAlone]) || way.is_assumed_base())
             && way.loaded.as_ref().is_some_and(|loaded| !loaded.lacks.is_empty())
         {
             return false;
         }
-        !(way.is_only(&[Basis::Described, Basis::Mentioned, Basis::BaseAlone]) && way.is_unfinished(fullest))
+        if way.is_assumed_base() && ways.iter().any(|other| way.is_completed_by(other)) {
+            return false;
+        }
+        let is_unproved =
+            way.is_only(&[Basis::Described, Basis::Mentioned, Basis::BaseAlone]) || way.is_assumed_base();
+        !(is_unproved && way.is_unfinished(fullest))
     };
     let mut verdicts = Vec::from_iter(ways.iter().map(is_meant)).into_iter();
     ways.retain(|_| verdicts.next().unwrap_or(true));

@@ -21,6 +21,8 @@ pub(super) struct Outline {
     pub(super) founding: BTreeMap<String, String>,
     /// The variables that each node needs, with the files of their values.
     pub(super) required: BTreeMap<Key, FileId>,
+    /// The nodes that get their roles from a variable, or may get them from a file or a command.
+    pub(super) configured: BTreeSet<String>,
     /// The size limits of all services.
     pub(super) limits: BTreeMap<Key, String>,
     /// The variables of the other services that are about Kafka.
@@ -41,12 +43,22 @@ impl Outline {
             if (known.is_node)(service) {
                 outline.nodes.insert(service.name.to_string(), definition(project, service));
                 outline.add_founding(service, known);
+                outline.configured.extend(may_have_roles(service, known).then(|| service.name.to_string()));
             } else {
                 let about_kafka = service.environment.iter().filter(|one| is_about_kafka(one.name.as_str()));
                 outline.clients.extend(about_kafka.map(|one| (key(service, one), value(one).to_owned())));
             }
         }
         outline
+    }
+
+    /// Whether `other` gives one of these nodes its roles, or adds one of their voters.
+    pub(super) fn is_completed_by(&self, other: &Outline) -> bool {
+        let is_voter = |node: &String| self.founding.values().any(|own| own.contains(&format!("@{node}:")));
+        other
+            .configured
+            .difference(&self.configured)
+            .any(|node| self.nodes.contains_key(node) || is_voter(node))
     }
 
     fn add_founding(&mut self, node: &Service, known: &Known) {
@@ -70,6 +82,13 @@ impl Outline {
         let files = node.mounts.iter().filter(|mount| mount.target.as_str().ends_with(".properties"));
         founding.extend(files.map(source).chain(node.words().map(Text::as_str)));
     }
+}
+
+fn may_have_roles(node: &Service, known: &Known) -> bool {
+    node.environment.iter().any(|variable| (known.purpose)(variable.name.as_str()) == Purpose::Role)
+        || node.environment_incomplete.is_some()
+        || node.has_command()
+        || node.mounts.iter().any(|mount| mount.target.as_str().ends_with(".properties"))
 }
 
 fn is_about_kafka(variable: &str) -> bool {

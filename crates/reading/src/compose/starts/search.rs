@@ -6,6 +6,7 @@ use super::outline::{Outline, unset};
 use super::proof;
 use super::{Basis, Known, Start};
 use crate::budget::Budget;
+use crate::by_name;
 use crate::compose::finder::Finder;
 use crate::compose::load::Loaded;
 use crate::hash::{HashMap, HashSet};
@@ -74,11 +75,10 @@ impl Search<'_, '_> {
         self.seen = self.ways.iter().enumerate().map(|(at, way)| (inputs(&way.whole), at)).collect();
 
         let commands = Vec::from_iter(self.ways.iter().map(|way| way.whole.clone()));
-        let named: HashSet<FileId> = commands.iter().flat_map(|start| &start.files).copied().collect();
         let loose: HashSet<&FileId> = self.family.stacks.iter().flat_map(|(_, overlays)| overlays).collect();
         for (stack, overlays) in &self.family.stacks {
             if !stack.project.files.iter().any(|file| loose.contains(file)) {
-                self.add_guesses(stack, overlays, &commands, &named);
+                self.add_guesses(stack, overlays, &commands);
             }
         }
         merge::drop_unfinished(&mut self.ways);
@@ -165,11 +165,55 @@ impl Search<'_, '_> {
         }
     }
 
-    fn add_guesses(&mut self, stack: &Loaded, loose: &[FileId], commands: &[Start], named: &HashSet<FileId>) {
+    fn add_guesses(&mut self, stack: &Loaded, loose: &[FileId], commands: &[Start]) {
         let parts =
             Vec::from_iter(stack.project.files.iter().chain(loose).filter_map(|file| self.parts.get(file)));
-        let Some(base) = parts.first() else { return };
-        let commands = Vec::from_iter(commands.iter().filter(|start| start.files.contains(&base.file)));
+        let commands = Vec::from_iter(commands);
+        let (guesses, base_alone) = self.guesses(stack, &parts, &commands);
+        guesses.into_iter().for_each(|start| self.add(start));
+        self.add_assumed(stack, &parts, &commands);
+        base_alone.into_iter().for_each(|start| self.add(start));
+    }
+
+    /// A trial overlay does not show that nobody runs the other files. So this adds the starts that the rule would give if the trial
+    /// overlays and their commands did not exist.
+    fn add_assumed(&mut self, stack: &Loaded, parts: &[&Part], commands: &[&Start]) {
+        let Some((&base, overlays)) = parts.split_first() else { return };
+        let mut rest = vec![base];
+        rest.extend(overlays.iter().filter(|part| !part.is_trial));
+        let mut other_commands = commands.to_vec();
+        other_commands.retain(|start| !merge::has_trial_overlay(start, self.parts));
+
+        let has_trials = rest.len() < parts.len() || other_commands.len() < commands.len();
+        if !has_trials || rest.iter().all(|part| part.nodes.is_empty()) {
+            return;
+        }
+        // A command that may get further files does not show which of them run.
+        other_commands.retain(|start| start.basis != Basis::BaseAlone);
+        let is_base_by_name = by_name::is_for_base(path::file_name(&stack.project.folder));
+        if is_base_by_name && Overlays::of(&rest).of_nodes.is_empty() {
+            return;
+        }
+
+        for mut start in self.guesses(stack, &rest, &other_commands).0 {
+            let known = self.seen.get(&inputs(&start)).and_then(|at| self.ways.get(*at));
+            if known.is_some_and(|way| way.whole.basis != Basis::BaseAlone) {
+                continue;
+            }
+            if base.is_for_production() && start.basis == Basis::Stacked {
+                start.basis = Basis::StageName;
+            }
+            self.add(Start { is_assumed: true, ..start });
+        }
+    }
+
+    /// Returns the starts for the overlays that none of the `commands` names, and the start of the base alone, if it may have one.
+    /// `parts` begin with the base.
+    fn guesses(&self, stack: &Loaded, parts: &[&Part], commands: &[&Start]) -> (Vec<Start>, Option<Start>) {
+        let Some(base) = parts.first() else { return (Vec::new(), None) };
+        let named: HashSet<FileId> = commands.iter().flat_map(|start| &start.files).copied().collect();
+        let commands =
+            Vec::from_iter(commands.iter().copied().filter(|start| start.files.contains(&base.file)));
         let position: HashMap<FileId, usize> =
             parts.iter().zip(0..).map(|(part, at)| (part.file, at)).collect();
         // Such a command is what starts the overlays, so its options count for them.
@@ -194,7 +238,7 @@ impl Search<'_, '_> {
             }
         };
 
-        let overlays = Overlays::of(&parts);
+        let overlays = Overlays::of(parts);
         let is_unnamed = |part: &&Part| !named.contains(&part.file);
         let is_always_used = |part: &Part| {
             !commands.is_empty() && commands.iter().all(|start| start.files.contains(&part.file))
@@ -204,9 +248,10 @@ impl Search<'_, '_> {
             is_unnamed(part) || part.is_complete || part.file == base.file || is_always_used(part)
         });
 
+        let mut guesses = Vec::new();
         for (own, basis) in overlays.alternatives().take_while(|_| self.budget.spend(shared.len())) {
             if own.iter().any(is_unnamed) || commands.is_empty() && own.is_empty() {
-                self.add(start([&shared[..], &own[..]].concat(), basis));
+                guesses.push(start([&shared[..], &own[..]].concat(), basis));
             }
         }
 
@@ -218,24 +263,25 @@ impl Search<'_, '_> {
                 .filter(|file| !position.contains_key(file))
                 .filter_map(|file| self.parts.get(file));
             if others.any(|other| extras.iter().any(|extra| !extra.claims.is_disjoint(&other.claims))) {
-                self.add(start(shared.clone(), Basis::Stacked));
+                guesses.push(start(shared.clone(), Basis::Stacked));
                 continue;
             }
             let files = command.files.iter().copied().chain(extras.iter().map(|part| part.file)).collect();
             let (routine, place) =
                 if command.may_lack_files { (command.routine.clone(), command.place) } else { (None, None) };
-            self.add(Start { basis: Basis::Stacked, files, routine, place, ..command.clone() });
+            guesses.push(Start { basis: Basis::Stacked, files, routine, place, ..command.clone() });
         }
 
         let has_no_command = commands
             .iter()
             .all(|start| start.basis == Basis::Mentioned && start.files.first() == Some(&base.file));
-        if has_no_command || self.family.may_run_alone {
-            shared.retain(|part| !overlays.of_nodes.contains(&part.file));
-            shared.extend(parts.iter().skip(1).filter(|part| part.is_override()));
-            let basis = if self.family.may_run_alone { Basis::Described } else { Basis::BaseAlone };
-            self.add(start(shared, basis));
+        if !has_no_command && !self.family.may_run_alone {
+            return (guesses, None);
         }
+        shared.retain(|part| !overlays.of_nodes.contains(&part.file));
+        shared.extend(parts.iter().skip(1).filter(|part| part.is_override()));
+        let basis = if self.family.may_run_alone { Basis::Described } else { Basis::BaseAlone };
+        (guesses, Some(start(shared, basis)))
     }
 
     /// No file may be lost.

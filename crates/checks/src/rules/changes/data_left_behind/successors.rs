@@ -4,8 +4,10 @@ use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
 use model::change::{disks, machine_names};
 use model::project_name::ProjectName;
-use model::stage::{Stage, Stages};
+use model::stage::{Stage, StageKind, Stages};
+use reading::by_name;
 use reading::compose::{Basis, Start};
+use reading::source::Sources;
 
 /// What the later revision has in place of such nodes.
 pub(super) struct Successors<'c, 'm> {
@@ -18,7 +20,9 @@ enum Sign<'m> {
     /// Another file in the folder runs the node on the same disk.
     Alternative { folder: &'m str, disk: String, id: Option<i32> },
     /// Another start of the same Compose project does that.
-    SameProject { folder: &'m str, project: &'m str, disk: String, id: Option<i32> },
+    SameProject { folder: &'m str, target: Target<'m>, disk: String, id: Option<i32> },
+    /// This service still keeps its data, so only a developer's copy of it may be gone.
+    Original { file: &'m str, service: &'m str },
     /// New nodes have this disk, but there are too many to say which one it is.
     NewOwner { disk: String, machine: Vec<String> },
     /// This file is now filled in for each host.
@@ -29,6 +33,16 @@ enum Sign<'m> {
     Container { file: &'m str, name: &'m str, mount: &'m str },
 }
 
+/// Where a command starts a Compose project.
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct Target<'m> {
+    project: &'m str,
+    /// The machines that the command names. Empty for the local one.
+    hosts: &'m [String],
+    /// The project directory on that machine, if a script shows it.
+    directory: Option<&'m str>,
+}
+
 impl<'c, 'm> Successors<'c, 'm> {
     pub(super) fn new(cx: &'c WholeChange<'m>) -> Successors<'c, 'm> {
         let (model, sources) = (cx.model, cx.sources);
@@ -37,14 +51,22 @@ impl<'c, 'm> Successors<'c, 'm> {
         for node in cx.clusters.iter().flat_map(|change| &change.nodes) {
             let Some(new) = node.after else { continue };
             let folder = own_folder(new);
+            // No command starts a base that has only now become a stage, so nothing shows that it gets any disk.
+            let is_assumed = Stage::of(model, new).is_some_and(|stage| stage.kind == StageKind::Assumed);
+            if is_assumed && node.before.is_none() {
+                continue;
+            }
             for disk in disks(model, new) {
-                if let Some(project) = local_project(model, new).filter(|_| node.before.is_some()) {
-                    signs.insert(Sign::SameProject { folder, project, disk: disk.clone(), id: new.id() });
+                for target in targets(model, new).into_iter().flatten().filter(|_| node.before.is_some()) {
+                    signs.insert(Sign::SameProject { folder, target, disk: disk.clone(), id: new.id() });
                 }
                 signs.insert(match node.before {
                     Some(_) => Sign::Alternative { folder, disk, id: new.id() },
                     None => Sign::NewOwner { disk, machine: machine_names(new) },
                 });
+            }
+            if node.before.is_some() && model.keeps_data(new) {
+                signs.extend(original(model, sources, new));
             }
             if new.host.is_some() {
                 signs.insert(Sign::Template { file: sources.name(new.anchor.file) });
@@ -90,12 +112,18 @@ impl<'c, 'm> Successors<'c, 'm> {
         // Another stage has disks of the same names, but not this data.
         let is_stage = Stage::of(model, old)
             .is_some_and(|stage| !stage.name.is_empty() && stage.basis != Basis::BaseAlone);
-        let project = local_project(model, old).filter(|_| only_has_own_overlay(model, old));
+        let target = only_target(model, old);
+        if Stage::of(model, old).is_some_and(is_for_development)
+            && target.as_ref().is_some_and(Target::is_local)
+        {
+            signs.extend(original(model, sources, old));
+        }
+        let target = target.filter(|_| only_has_own_overlay(model, old));
         for disk in disks {
             signs.push(Sign::NewOwner { disk: disk.clone(), machine: machine_names(old) });
-            signs.extend(project.map(|project| Sign::SameProject {
+            signs.extend(target.clone().map(|target| Sign::SameProject {
                 folder,
-                project,
+                target,
                 disk: disk.clone(),
                 id: old.id(),
             }));
@@ -115,13 +143,57 @@ fn only_has_own_overlay(model: &Model, node: &Node) -> bool {
     stage.own_file.is_some_and(|file| project.files.contains(&file)) && !has_values
 }
 
-/// The name of its Compose project, unless a command deploys that to another machine.
-fn local_project<'m>(model: &'m Model, node: &Node) -> Option<&'m str> {
-    let project = ProjectName::of(model, node)?;
-    let starts = Stages::of(model).starts.get(&node.process?.deployment);
-    let is_remote =
-        starts.is_some_and(|starts| starts.all.iter().any(|start| start.is_remote || start.is_stack));
-    (project.site.is_none() && !is_remote).then(|| project.name.as_deref().unwrap_or_default())
+fn is_for_development(stage: &Stage) -> bool {
+    stage.kind == StageKind::Trial && by_name::is_for_development(&stage.name)
+}
+
+fn original<'m>(model: &'m Model, sources: &'m Sources, node: &Node) -> Option<Sign<'m>> {
+    let process = model.process_of(node)?;
+    Some(Sign::Original { file: sources.name(process.file), service: process.name.as_str() })
+}
+
+impl Target<'_> {
+    fn is_local(&self) -> bool {
+        self.hosts.is_empty()
+    }
+}
+
+/// Where each command starts the node's Compose project. An entry is `None` if it is not known which machine that is.
+fn targets<'m>(model: &'m Model, node: &Node) -> Vec<Option<Target<'m>>> {
+    let Some((project, process)) = ProjectName::of(model, node).zip(node.process) else { return Vec::new() };
+    let target = |hosts| Target {
+        project: project.name.as_deref().unwrap_or_default(),
+        hosts,
+        directory: project.site.as_ref().map(|site| site.folder.as_str()),
+    };
+
+    let starts = Stages::of(model).starts.get(&process.deployment).map_or(&[][..], |starts| &starts.all);
+    let mut targets = Vec::new();
+    for start in starts.iter().filter(|start| start.is_remote || start.is_stack) {
+        if is_repeated(start, starts) {
+            continue;
+        }
+        let is_named = !start.hosts.is_empty() && !start.hosts.iter().any(|host| host.has_hole());
+        targets.push((is_named && !start.is_stack).then(|| target(&start.hosts)));
+    }
+    if targets.is_empty() && project.site.is_none() {
+        targets.push(Some(target(&[])));
+    }
+    targets
+}
+
+/// Whether the search in the text of a script has found a command that was also parsed.
+fn is_repeated(start: &Start, all: &[Start]) -> bool {
+    let script = |start: &Start| start.routine.as_ref().map(|(file, _)| file.clone());
+    start.place.is_none()
+        && all.iter().any(|other| other.place.is_some() && other.is_remote && script(other) == script(start))
+}
+
+/// Where the node's Compose project is started, if that is known and the same for all of its commands.
+fn only_target<'m>(model: &'m Model, node: &Node) -> Option<Target<'m>> {
+    let mut targets = targets(model, node).into_iter();
+    let first = targets.next()??;
+    targets.all(|other| other.as_ref() == Some(&first)).then_some(first)
 }
 
 /// The hosts of one compose file share its folder, but not their disks.

@@ -12,7 +12,7 @@ mod stage_names;
 mod to_change;
 
 use super::merge::{Fault, numbered_node};
-use crate::base::diagnostic::{Diagnostic, HelpLayout, Secrets, trace};
+use crate::base::diagnostic::{AddedStages, Diagnostic, HelpLayout, Secrets, trace};
 use crate::base::prelude::*;
 use crate::base::survey::Outside;
 use crate::run::variants;
@@ -28,7 +28,7 @@ use knowledge::script::unit_of_drop_in;
 use model::finished::Finished;
 use model::stage::Stages;
 use repeats::{Gist, Printed, SameFaults};
-use stage_names::{is_proven_plain_start, stage_names};
+use stage_names::{ProjectsWithAddedStages, is_proven_plain_start, repeats_on_hosts, stage_names};
 
 /// Builds a diagnostic for each problem. Its locations are in the user's own files, not in rendered output.
 pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -> Vec<Printed<'m>> {
@@ -52,6 +52,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -
     let findings = Vec::from_iter(known.iter().map(|(fault, ..)| &fault.first));
     let reach = Reach::new(cx, (outside, surveyed.as_ref()), &findings);
     let former_names = FormerNames::new(cx.model);
+    let with_added_stages = ProjectsWithAddedStages::new(cx);
     let host_variables = HostVariables::default();
     let clients = Clients::default();
     let earlier_nodes = help::EarlierNodes::default();
@@ -107,9 +108,13 @@ pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -
             finding.to_change.filter(|_| finding.blame.is_none()).map(|place| cx.sources.origin(place));
 
         let stages = stage_names(cx, finding, &variants);
+        let repeats = repeats_on_hosts(cx, finding);
+        finding.not_in_baselines.extend(repeats);
         let mut diagnostic = diagnostic(cx, fault);
         diagnostic.help_layout.stages = stages;
         diagnostic.help_layout.is_in_proven_plain_start = stage.is_some_and(is_proven_plain_start);
+        diagnostic.help_layout.added_stages =
+            stage.map(|stage| with_added_stages.for_finding_in(cx, stage)).unwrap_or_default();
         trace::add_variables(&mut diagnostic, cx.sources);
         trace::to_origins(&mut diagnostic, cx.sources, &secrets);
         printed.push(Printed { diagnostic, gist, variants, stage, to_change });
@@ -192,6 +197,7 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
             in_other_stages: Vec::new(),
             stages: None,
             is_in_proven_plain_start: false,
+            added_stages: AddedStages::default(),
             parties: finding.parties,
             series: None,
             split_from: None,

@@ -9,7 +9,7 @@ use crate::run::variants::other_clusters::needs::new_values;
 use crate::run::variants::other_clusters::spared::short_names;
 use crate::run::variants::stages::stage_of;
 use model::mention::{Mention, names_in, renamed, unmarked};
-use model::stage::{Stage, Stages};
+use model::stage::{Stage, StageKind, Stages};
 use model::{DeploymentRef, Variant};
 use reading::compose::Basis;
 
@@ -212,8 +212,13 @@ fn name_stages(diagnostic: &mut Diagnostic, stages: &[&Stage], families: &Famili
             diagnostic.primary.message = label.trim_start().to_owned().into();
         }
         names => {
-            diagnostic.message =
-                renamed(&diagnostic.message, |one| Mention { name: path::file_name(one.name), ..one });
+            // The nodes of a base have no stage in their names, and may need their folders to tell the hosts apart.
+            let is_of_base = stages.first().is_some_and(|first| first.name.is_empty())
+                && stages.iter().any(|stage| stage.kind == StageKind::Trial);
+            if !is_of_base {
+                diagnostic.message =
+                    renamed(&diagnostic.message, |one| Mention { name: path::file_name(one.name), ..one });
+            }
             if !families.have_only(stages) {
                 diagnostic.message += &format!(" (in the deployments {})", join_names(names));
             }

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::diagnostic::{PLAIN_START, is_plain_start};
+use crate::base::diagnostic::{AddedStages, PLAIN_START, is_plain_start};
 use crate::base::platform::containers::project_with_overlays;
 use crate::base::prelude::*;
 use crate::run::variants::stages::stage_of;
-use model::Variant;
-use model::stage::Stage;
+use model::stage::{Stage, StageKind, Stages};
+use model::{DeploymentRef, Variant};
+use reading::by_name;
 use reading::compose::Basis;
 
 /// The names under which a baseline stores the stages or variants of a finding. `None` if its platform has none.
@@ -29,6 +30,55 @@ pub(super) fn stage_names(
 /// Whether the stage is a plain `docker compose up` that a script or the user runs.
 pub(super) fn is_proven_plain_start(stage: &Stage) -> bool {
     is_plain_start(stored_name(stage)) && stage.basis <= Basis::Command
+}
+
+/// The projects with a stage that earlier releases did not check, each by its first stage.
+pub(super) struct ProjectsWithAddedStages(HashSet<DeploymentRef>);
+
+impl ProjectsWithAddedStages {
+    pub(super) fn new(cx: &Context<'_>) -> ProjectsWithAddedStages {
+        let added = Stages::of(cx.model).all.values().filter(|stage| is_added(cx, stage));
+        ProjectsWithAddedStages(added.map(|stage| stage.first).collect())
+    }
+
+    pub(super) fn for_finding_in(&self, cx: &Context<'_>, stage: &Stage) -> AddedStages {
+        let has_assumed = stage.kind != StageKind::Ordinary;
+        AddedStages {
+            names: BTreeSet::from_iter(is_added(cx, stage).then(|| stored_name(stage).to_owned())),
+            is_in_assumed: stage.kind == StageKind::Assumed,
+            has_any: has_assumed || self.0.contains(&stage.first),
+            has_assumed,
+        }
+    }
+}
+
+/// Earlier releases did not check an assumed stage, nor one whose overlay is in a sibling folder and in no command.
+fn is_added(cx: &Context<'_>, stage: &Stage) -> bool {
+    stage.kind == StageKind::Assumed || stage.basis.is_guess() && has_overlay_in_sibling_folder(cx, stage)
+}
+
+fn has_overlay_in_sibling_folder(cx: &Context<'_>, stage: &Stage) -> bool {
+    let Some((overlay, base)) = stage.own_file.zip(cx.model.deployments.get(stage.first)) else {
+        return false;
+    };
+    let folder = path::parent(cx.sources.name(overlay));
+    !path::is_below(folder, &base.folder) && !path::is_below(&base.folder, folder)
+}
+
+/// The nodes that only repeat a fault of the base with an overlay for development or tests. Hosts with env files have no stages, so one
+/// finding has the nodes with and without that overlay.
+pub(super) fn repeats_on_hosts(cx: &Context<'_>, finding: &Finding) -> Vec<NodeRef> {
+    let has_trial_overlay = |at: &NodeRef| {
+        let node = cx.model.node(*at).filter(|node| node.host.is_some());
+        let Some(project) = node.and_then(|node| project_with_overlays(cx.model, node.process)) else {
+            return false;
+        };
+        let mut overlays = project.files.iter().skip(1).map(|file| cx.sources.name(*file));
+        overlays.any(|name| by_name::is_for_trials(&path::relative(name, &project.folder)))
+    };
+    let (repeats, others): (Vec<NodeRef>, Vec<NodeRef>) =
+        finding.nodes.iter().copied().partition(has_trial_overlay);
+    if others.is_empty() { Vec::new() } else { repeats }
 }
 
 fn stored_name(stage: &Stage) -> &str {

@@ -1,0 +1,282 @@
+//! An overlay for CI, tests, debugging, development or staging does not show that nobody runs its base.
+
+use libtest_mimic::Trial;
+use tempfile::TempDir;
+
+use crate::harness::support::{Complaints, run, scratch, trial};
+
+const BASE: &str = "\
+name: wood
+volumes: {first: , second: }
+services:
+  oak:
+    image: apache/kafka:4.1.0
+    volumes: ['first:/var/lib/kafka/data']
+    environment:
+      CLUSTER_ID: Mx4tG0nVQ7e2rWb9ZyHcuA
+      KAFKA_NODE_ID: 1
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@oak:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://oak:9092
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+      KAFKA_LOG_DIRS: /var/lib/kafka/data
+";
+
+/// A client whose messages the base rejects.
+const SHOP: &str = "  shop:
+    image: shop
+    environment:
+      SPRING_KAFKA_BOOTSTRAP_SERVERS: oak:9092
+      SPRING_KAFKA_PRODUCER_PROPERTIES_MAX_REQUEST_SIZE: 6000000
+";
+
+/// An overlay that replaces the volume of the base, and accepts the messages of its client.
+const HIDING: &str = "\
+services:
+  oak:
+    volumes: [{type: tmpfs, target: /var/lib/kafka/data}]
+    environment: {KAFKA_MESSAGE_MAX_BYTES: 7000000}
+";
+
+const HEAP: &str = "services:\n  oak:\n    environment: {KAFKA_HEAP_OPTS: -Xmx2g}\n";
+const WORKFLOW: &str = ".github/workflows/main.yml";
+
+/// Files with `DC` for `docker compose`.
+type Files<'f> = &'f [(&'f str, &'f str)];
+
+/// The path of a base, and the files beside it, with which the base is checked without the overlay [`HIDING`].
+const CHECKED: [(&str, Files<'_>); 14] = [
+    ("compose.yml", &[("compose.ci.yml", HIDING)]),
+    ("compose.yml", &[("compose.debug.yml", HIDING)]),
+    ("compose.yml", &[("compose.dev.yml", HIDING), ("compose.staging.yml", HIDING)]),
+    ("compose.yml", &[("compose.local.yml", HIDING), ("compose.jvm.yml", HEAP)]),
+    ("compose.yml", &[("compose.e2e.yml", HIDING), ("compose.prod.yml", HEAP)]),
+    ("compose.yml", &[("compose.dev.yml", HIDING), ("up.sh", "DC -f compose.yml -f compose.dev.yml up -d")]),
+    ("compose.yml", &[("compose.dev.yml", HIDING), (".env", "COMPOSE_FILE=compose.yml:compose.dev.yml")]),
+    (
+        "compose.yml",
+        &[
+            ("compose.fast.yml", HIDING),
+            (
+                WORKFLOW,
+                "jobs:\n a:\n  runs-on: ubuntu-latest\n  steps:\n  - run: DC -f compose.yml -f compose.fast.yml up -d",
+            ),
+        ],
+    ),
+    ("compose.yml", &[("tests/compose.yml", HIDING)]),
+    ("prod/compose.yml", &[("dev/compose.yml", HIDING)]),
+    ("prod/compose.yml", &[("dev/compose.yml", HIDING), ("staging/compose.yml", HIDING)]),
+    ("mq/compose.yml", &[(".devcontainer/compose.yml", HIDING)]),
+    ("base/compose.yml", &[("dev/compose.yml", HIDING), ("up.sh", "DC -f base/compose.yml up -d")]),
+    ("compose.yml", &[("compose.override.yml", HIDING), ("up.sh", "DC -f compose.yml up -d")]),
+];
+
+/// With these, nothing shows that the base runs by itself.
+const NOT_CHECKED: [(&str, Files<'_>); 4] = [
+    ("compose.yml", &[("compose.override.yml", HIDING), ("compose.ci.yml", HIDING)]),
+    ("compose.yml", &[("compose.prod.yml", HIDING), ("compose.dev.yml", HIDING)]),
+    ("mq/compose.yml", &[("prod/compose.yml", HIDING), ("dev/compose.yml", HIDING)]),
+    ("base/compose.yml", &[("dev/compose.yml", HIDING)]),
+];
+
+pub(super) fn trials() -> Vec<Trial> {
+    vec![
+        trial("trial_overlays::they hide no fault of the base", faults),
+        trial("trial_overlays::they hide no change of the base", changes),
+        trial("trial_overlays::they hide no change on hosts with env files", hosts),
+        trial("trial_overlays::one is added or deleted", added_or_deleted),
+        trial("trial_overlays::a deployment gets one", deployed),
+        trial("trial_overlays::an incomplete base gets no error", incomplete),
+        trial("trial_overlays::a known fault reaches the base", spreads),
+        trial("trial_overlays::settings know the base by its former name", former_name),
+        trial("trial_overlays::one for another machine is deleted", deleted_on_machine),
+    ]
+}
+
+fn write(folder: &TempDir, below: &str, files: Files<'_>) {
+    for (name, text) in files {
+        run::write(&folder.path().join(below), name, text.replace("DC ", "docker compose ") + "\n");
+    }
+}
+
+/// The errors and warnings, as in `warning[KL401]`.
+fn serious(files: Files<'_>) -> String {
+    let folder = scratch::new_folder();
+    write(&folder, "", files);
+    let out = run::run(folder.path(), &["--format", "concise"]).out;
+    let codes = out.split(' ').filter(|word| word.starts_with("error[") || word.starts_with("warning["));
+    Vec::from_iter(codes).join(" ")
+}
+
+/// Checks that the plan fails with exactly this `rule`, or passes if there is none.
+fn expect_plan(before: Files<'_>, after: Files<'_>, rule: Option<&str>, c: &mut Complaints) {
+    let folder = scratch::new_folder();
+    write(&folder, "before", before);
+    write(&folder, "after", after);
+    let ran = run::run(folder.path(), &["changes", "--before", "before", "after"]);
+    let is_right = match rule {
+        Some(rule) => ran.code == 1 && ran.out.contains(&format!("[{rule}]")),
+        None => ran.code == 0,
+    };
+    c.check(is_right, || format!("{rule:?} from {before:?} to {after:?}: {}{}", ran.out, ran.err));
+}
+
+fn with<'f>(path: &'f str, text: &'f str, others: Files<'f>) -> Vec<(&'f str, &'f str)> {
+    [&[(path, text)], others].concat()
+}
+
+fn moved(base: &str) -> String {
+    base.replace("'first:", "'second:")
+}
+
+fn faults(c: &mut Complaints) {
+    let base = format!("{BASE}{SHOP}");
+    for (layouts, expected) in [(&CHECKED[..], "warning[KL401]"), (&NOT_CHECKED[..], "")] {
+        for (path, others) in layouts {
+            c.equal(
+                &format!("{path} {others:?}"),
+                &expected.to_owned(),
+                &serious(&with(path, &base, others)),
+            );
+        }
+    }
+
+    let misdirected = base.replace("SERVERS: oak:9092", "SERVERS: oak:9093").replace("6000000", "1000000");
+    let overlay = "services:\n  shop:\n    environment: {SPRING_KAFKA_BOOTSTRAP_SERVERS: 'oak:9092'}";
+    c.has(&serious(&[("compose.yml", &misdirected), ("compose.dev.yml", overlay)]), &["error[KL802]"]);
+}
+
+fn changes(c: &mut Complaints) {
+    for (path, others) in CHECKED {
+        expect_plan(&with(path, BASE, others), &with(path, &moved(BASE), others), Some("KL952"), c);
+    }
+    let others = [("compose.override.yml", HIDING)];
+    expect_plan(&with("compose.yml", BASE, &others), &with("compose.yml", &moved(BASE), &others), None, c);
+}
+
+fn hosts(c: &mut Complaints) {
+    let base = BASE
+        .replace("ID: 1", "ID: ${ID}")
+        .replace("1@oak:9093", "1@h1:9093,2@h2:9093,3@h3:9093")
+        .replace("//oak:", "//h${ID}:")
+        .replace("    volumes: ['", "    network_mode: host\n    volumes: ['");
+    let others = [
+        ("compose.ci.yml", HIDING),
+        ("hosts/h1.env", "ID=1"),
+        ("hosts/h2.env", "ID=2"),
+        ("hosts/h3.env", "ID=3"),
+    ];
+    expect_plan(
+        &with("compose.yml", &base, &others),
+        &with("compose.yml", &moved(&base), &others),
+        Some("KL952"),
+        c,
+    );
+
+    // A known fault of the hosts does not come back with the overlay.
+    let folder = scratch::new_folder();
+    write(&folder, "", &with("compose.yml", &base, &others[1..]));
+    write(&folder, "", &[("hosts/h3.env", "ID=2")]);
+    c.has(&run::run(folder.path(), &["."]).out, &["[KL101]"]);
+    run::run(folder.path(), &["baseline", "create"]);
+    write(&folder, "", &[("compose.ci.yml", HEAP)]);
+    let ran = run::run(folder.path(), &["--baseline", "kraftlint-baseline.json"]);
+    c.check(ran.code == 0, || ran.out);
+}
+
+fn added_or_deleted(c: &mut Complaints) {
+    let own_volume = "services:\n  oak:\n    volumes: ['second:/var/lib/kafka/data']";
+    let stages: Files<'_> = &[("compose.prod.yml", HEAP), ("compose.dev.yml", HEAP)];
+    // The base has a warning, which the overlay inherits.
+    let base = format!("{BASE}      KAFKA_NUM_PARTITONS: 3\n");
+    let rows: [(&str, Files<'_>, (&str, &str)); 7] = [
+        ("prod/compose.yml", &[], ("dev/compose.yml", HIDING)),
+        ("prod/compose.yml", &[("dev/compose.yml", HEAP)], ("ci/compose.yml", HIDING)),
+        ("compose.yml", &[], ("compose.ci.yml", HIDING)),
+        ("compose.yml", &[], ("compose.dev.yml", own_volume)),
+        ("compose.yml", &[("up.sh", "DC up -d")], ("compose.debug.yml", HIDING)),
+        ("compose.yml", &[("compose.prod.yml", HEAP)], ("compose.e2e.yml", HIDING)),
+        ("compose.yml", stages, ("compose.e2e.yml", HIDING)),
+    ];
+    for (path, others, (name, overlay)) in rows {
+        let without = with(path, &base, others);
+        expect_plan(&without, &with(name, overlay, &without), None, c);
+        expect_plan(&with(name, overlay, &without), &without, None, c);
+    }
+
+    // Staging has data of its own, and so has dev if the base keeps none.
+    let only_base = [("compose.yml", BASE)];
+    expect_plan(&with("compose.staging.yml", own_volume, &only_base), &only_base, Some("KL970"), c);
+    let without_volume = BASE.replace("    volumes: ['first:/var/lib/kafka/data']\n", "");
+    let only_base = [("compose.yml", without_volume.as_str())];
+    expect_plan(&with("compose.dev.yml", own_volume, &only_base), &only_base, Some("KL970"), c);
+}
+
+fn deployed(c: &mut Complaints) {
+    let files = [("compose.yml", BASE), ("compose.ci.yml", HIDING)];
+    let before = with("deploy.sh", "DC -f compose.yml up -d", &files);
+    let after = with("deploy.sh", "DC -f compose.yml -f compose.ci.yml up -d", &files);
+    expect_plan(&before, &after, Some("KL952"), c);
+}
+
+fn incomplete(c: &mut Complaints) {
+    let base = BASE.replace("apache/kafka:4.1.0", "confluentinc/cp-kafka:8.0.0");
+    for name in ["CLUSTER_ID", "KAFKA_NODE_ID", "KAFKA_PROCESS_ROLES", "KAFKA_ADVERTISED_LISTENERS"] {
+        let line = base.lines().find(|line| line.trim_start().starts_with(name)).unwrap();
+        let (rest, overlay) =
+            (base.replace(line, ""), format!("services:\n  oak:\n    environment:\n{line}"));
+        c.equal(name, &String::new(), &serious(&[("compose.yml", &rest), ("compose.dev.yml", &overlay)]));
+        // Production has no overlay that could supply it.
+        c.has(&serious(&[("prod/compose.yml", &rest), ("dev/compose.yml", &overlay)]), &["error["]);
+    }
+
+    let two_voters = BASE.replace("1@oak:9093", "1@oak:9093,2@ash:9093");
+    let (_, node) = two_voters.split_once("  oak:\n").unwrap();
+    let node = node.replace("ID: 1", "ID: 2").replace("//oak", "//ash").replace("first:", "second:");
+    let found =
+        serious(&[("compose.yml", &two_voters), ("compose.dev.yml", &format!("{HEAP}  ash:\n{node}"))]);
+    c.lacks(&found, &["KL118", "KL240"]);
+}
+
+fn spreads(c: &mut Complaints) {
+    let limit = |bytes: u32| format!("      KAFKA_MESSAGE_MAX_BYTES: {bytes}\n");
+    let overlay = format!("services:\n  oak:\n    environment:\n{}", limit(2_000_000));
+    let [before, after] = [7_000_000, 2_000_000].map(|bytes| format!("{BASE}{}{SHOP}", limit(bytes)));
+
+    let folder = scratch::new_folder();
+    write(&folder, "", &[("compose.yml", &before), ("compose.dev.yml", &overlay)]);
+    run::run(folder.path(), &["baseline", "create"]);
+    let check = || run::run(folder.path(), &["--baseline", "kraftlint-baseline.json"]);
+    c.equal("while the base is right", &0, &check().code);
+    write(&folder, "", &[("compose.yml", &after)]);
+    c.has(&check().out, &["[KL401]"]);
+}
+
+fn former_name(c: &mut Complaints) {
+    let base = BASE.replace("KAFKA_NODE_ID: 1", "KAFKA_NODE_ID: 4");
+    let files = [
+        ("compose.yml", base.as_str()),
+        ("compose.dev.yml", "services:\n  oak:\n    environment: {KAFKA_NODE_ID: 1}"),
+    ];
+    c.has(&serious(&files), &["error[KL114]"]);
+    let settings = "[per-node-ignores]\n'base/oak' = ['KL114']";
+    c.lacks(&serious(&with("kraftlint.toml", settings, &files)), &["KL114"]);
+}
+
+fn deleted_on_machine(c: &mut Complaints) {
+    for (remaining, deleted, rule) in [
+        ("docker --context lab", "docker --context lab", None),
+        ("DOCKER_HOST=ssh://lab docker", "DOCKER_HOST=ssh://lab docker", None),
+        ("ssh lab docker", "ssh lab docker", None),
+        ("docker --context lab", "docker --context edge", Some("KL970")),
+        ("docker", "docker --context lab", Some("KL970")),
+        ("docker --context $(ONE)", "docker --context $(OTHER)", Some("KL970")),
+    ] {
+        let up = format!("up:\n\t{remaining} compose -f compose.yml up -d\n");
+        let both = format!("{up}debug:\n\t{deleted} compose -f compose.yml -f compose.debug.yml up -d");
+        let before = [("compose.yml", BASE), ("compose.debug.yml", HEAP), ("Makefile", &both)];
+        expect_plan(&before, &[("compose.yml", BASE), ("Makefile", &up)], rule, c);
+    }
+}

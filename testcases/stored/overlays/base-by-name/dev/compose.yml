@@ -1,0 +1,4 @@
+services:
+  yew:
+    environment:
+      KAFKA_HEAP_OPTS: -Xmx1g

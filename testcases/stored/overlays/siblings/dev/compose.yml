@@ -1,0 +1,4 @@
+services:
+  fir:
+    environment:
+      KAFKA_MESSAGE_MAX_BYTES: 7000000

@@ -1,0 +1,4 @@
+services:
+  fir:
+    environment:
+      KAFKA_HEAP_OPTS: -Xmx2g

@@ -1,0 +1,4 @@
+services:
+  elm:
+    environment:
+      KAFKA_MESSAGE_MAX_BYTES: 3000000
