@@ -1,5 +1,5 @@
 //! Findings that an earlier revision had in another place. A fingerprint has the names of the file and the node, so it does not
-//! survive a move.
+//! survive a move, or the repair of one of several nodes.
 
 use engine::change::compare;
 use engine::cluster::Node;
@@ -7,7 +7,7 @@ use engine::diagnostic::{Diagnostic, party};
 use engine::rules::Revision;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
-use reading::source::{Sources, path};
+use reading::source::{Sources, Span, path};
 
 /// What a finding is about, in the names of the later revision.
 #[derive(PartialEq, Eq, Hash)]
@@ -22,6 +22,7 @@ pub(super) fn findings(before: &Revision, now: &Revision) -> HashSet<u64> {
     if gone.is_empty() || came.is_empty() {
         return HashSet::default();
     }
+    let mut moved = left_by_repair(&gone, before, &came, now);
     let changes = compare(before.side(), now.side());
     let pairs: Vec<_> = changes.iter().flat_map(|c| &c.nodes).filter_map(|n| n.before.zip(n.after)).collect();
     let (old_files, new_files) = (&before.report.sources, &now.report.sources);
@@ -36,7 +37,6 @@ pub(super) fn findings(before: &Revision, now: &Revision) -> HashSet<u64> {
             .unwrap_or_else(|| Subject::File(files.new_name(old_files.name(d.primary.span.file))));
         open.entry((d.rule(), d.keys.first(), party::names(d), subject)).or_default().push(d);
     }
-    let mut moved = HashSet::default();
     for d in came {
         let subject = nodes(d, |name| kept.get(name).copied())
             .unwrap_or_else(|| Subject::File(new_files.name(d.primary.span.file).to_owned()));
@@ -48,6 +48,35 @@ pub(super) fn findings(before: &Revision, now: &Revision) -> HashSet<u64> {
         }
     }
     moved
+}
+
+/// The fingerprints of the findings that mark an unchanged line, which an earlier finding about more nodes marked too.
+fn left_by_repair(
+    gone: &[&Diagnostic],
+    before: &Revision,
+    came: &[&Diagnostic],
+    now: &Revision,
+) -> HashSet<u64> {
+    let marked = |revision: &Revision, span: Span| {
+        let sources = &revision.report.sources;
+        (sources.name(span.file).to_owned(), sources.text(span).into_owned())
+    };
+    let mut earlier = HashMap::default();
+    for old in gone {
+        for (label, _) in old.labels() {
+            earlier.insert((old.rule(), &old.keys, party::names(old), marked(before, label.span)), *old);
+        }
+    }
+
+    let is_left = |new: &&&Diagnostic| {
+        let old = earlier.get(&(new.rule(), &new.keys, party::names(new), marked(now, new.primary.span)));
+        old.is_some_and(|old| {
+            old.severity >= new.severity
+                && new.nodes.len() < old.nodes.len()
+                && new.nodes.iter().all(|node| old.nodes.contains(node))
+        })
+    };
+    came.iter().filter(is_left).map(|new| new.fingerprint).collect()
 }
 
 fn only_in<'r>(one: &'r Revision, other: &Revision) -> Vec<&'r Diagnostic> {

@@ -21,7 +21,9 @@ fn location_values<'m>(model: &'m Model, node: &'m Node) -> Vec<&'m Text> {
     let mut values = Vec::from_iter(settings.into_iter().flatten().map(|setting| &setting.value));
     values.extend(&node.run_volumes);
     if let Some(pod) = model.pod(node) {
-        values.extend(pod.volumes.iter().filter_map(|volume| volume.unknown_source.as_ref()));
+        values.extend(
+            pod.volumes.iter().flat_map(|volume| volume.unknown_source.iter().chain(&volume.unknown_folder)),
+        );
     }
 
     let Some((process, deployment)) = model.process_of(node).zip(model.deployment_of(node.process)) else {

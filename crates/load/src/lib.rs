@@ -32,6 +32,7 @@ mod project_names;
 mod release;
 mod start_environments;
 mod unknown_variables;
+mod working_directories;
 
 mod application;
 

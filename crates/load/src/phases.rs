@@ -9,7 +9,7 @@ use crate::{
     application, commands, container, deploy_effects, deploys, discover, doubts, example_variables, group,
     hole_sources, host, node_inputs, overlooked_nodes, partial_input, project_names, referenced_paths,
     release, saved_state, select, setup_scripts, size_limits, start_environments, test_data,
-    unknown_variables, unread,
+    unknown_variables, unread, working_directories,
 };
 use model::finished::{Finished, View};
 use model::{Loaded, Places};
@@ -112,6 +112,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
         let on_hosts = project_names::add(&reader, &mut model, &clusters, &found.files);
         deploy_effects::collect(&reader, &mut model, &manifests.objects);
         deploys::add(&mut reader, &mut model, &found.files, &on_hosts);
+        working_directories::add(&reader, &mut model);
     }
     // The commands that start a project on a host are only known once it has its name.
     start_environments::add(&reader, &mut model);

@@ -13,8 +13,8 @@ pub struct ProjectName {
     pub may_be_replaced: bool,
     /// Its files put `${COMPOSE_PROJECT_NAME}` into other names.
     pub is_interpolated: bool,
-    /// A command names its file in another folder, so `${PWD}` may not be the folder of the project.
-    pub may_run_elsewhere: bool,
+    /// What `${PWD}` stands for in its files.
+    pub working_directory: WorkingDirectory,
     /// Where it runs, if a script shows that.
     pub site: Option<Site>,
 }
@@ -28,6 +28,17 @@ pub enum NameSource {
     HostFolder,
     /// Its folder among the checked files. The one on the host may have any name.
     LocalFolder,
+}
+
+/// The directory in which Compose runs for a project.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum WorkingDirectory {
+    /// The files of the project do not use `${PWD}`.
+    Unused,
+    /// The folder of the project, because nothing suggests another one.
+    ProjectFolder,
+    /// Something names the project from outside its folder, as in `docker compose -f ops/compose.yml up`.
+    Unknown,
 }
 
 /// A `docker compose up` on a host. Its paths are those on the host, and may have holes.

@@ -10,9 +10,12 @@ mod settings;
 
 use super::difference::{Difference, Kind, Shown};
 use super::pair::Pair;
+use super::side::Side;
 use engine::cluster::storage::disks::Disk;
+use engine::cluster::storage::partly_known::PartlyKnown;
 use engine::subject::{Subject, TaskEffect};
 use pointers::Pointers;
+use reading::container::MountSource;
 
 pub(super) use files::is_start_script;
 
@@ -145,6 +148,9 @@ fn by_commands(pair: &Pair<'_, '_>) -> Meaning {
 
 /// The rules about directories need to know the disks behind them, and take it that Kafka may write there.
 fn knows_disks(pair: &Pair<'_, '_>) -> bool {
+    if mounts_from_variables(pair.old) != mounts_from_variables(pair.new) {
+        return false;
+    }
     [pair.old, pair.new].into_iter().all(|side| {
         let dirs = side.model().data_dirs(side.node);
         let is_known =
@@ -152,6 +158,19 @@ fn knows_disks(pair: &Pair<'_, '_>) -> bool {
         let is_writable = dirs.iter().filter_map(|dir| dir.mount).all(|mount| !mount.read_only);
         (is_known && is_writable) || side.model().strimzi_cluster(side.node).is_some()
     })
+}
+
+/// The mounts such as `${CONFIG}:/etc/kafka`, whose content is unknown, without those that lead to a data directory.
+fn mounts_from_variables<'r>(side: Side<'_, 'r>) -> Vec<(&'r str, PartlyKnown)> {
+    let dirs = side.model().data_dirs(side.node);
+    let mut mounts = Vec::new();
+    for mount in side.process().into_iter().flat_map(|process| &process.mounts) {
+        let has_data = dirs.iter().filter_map(|dir| dir.mount).any(|own| own.path() == mount.path());
+        if let (MountSource::Variable(source), false) = (&mount.source, has_data) {
+            mounts.push((mount.path(), PartlyKnown::new(source.slice(), &side.model().hole_sources)));
+        }
+    }
+    mounts
 }
 
 fn is_added(difference: &Difference) -> bool {

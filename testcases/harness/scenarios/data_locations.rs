@@ -91,6 +91,7 @@ fn known_part_changes(c: &mut Complaints) {
         (started_as("shop-$STAGE"), started_as("store-$STAGE")),
         (properties("${DISK}/a"), properties("${DISK}/b")),
         (claim("a-${STAGE}"), claim("b-${STAGE}")),
+        (sub_path("a-${STAGE}"), sub_path("b-${STAGE}")),
     ];
     expect(c, &changes, &Outcome::Moved);
 }
@@ -120,22 +121,40 @@ fn variables_change(c: &mut Complaints) {
         (project("shop-${STAGE}"), project("shop-${SITE}")),
         (project("shop-${STAGE}"), project("shop-prod")),
         (claim("a-${STAGE}"), claim("a-${SITE}")),
+        (sub_path("a-${STAGE}"), sub_path("a-${SITE}")),
+        (unnamed_started_as("shop-$STAGE"), project("shop-${STAGE}")),
+        (project("shop-${STAGE}"), unnamed_started_as("shop-$STAGE")),
+        (compose(&[]), compose(&[("CERTIFICATES", "OTHER_KEYS")])),
     ];
     expect(c, &changes, &Outcome::NeedsReview);
 }
 
 fn working_directory(c: &mut Complaints) {
     let in_folder = |file, source| vec![(file, mount(source).remove(0).1)];
-    let from_above = |source| {
-        let script = ("up.sh", "#!/bin/sh\ndocker compose -f ops/compose.yml up -d\n".to_owned());
-        [in_folder("ops/compose.yml", source), vec![script]].concat()
+    let with = |source, (name, text): (&'static str, &str)| {
+        [in_folder("ops/compose.yml", source), vec![(name, text.to_owned())]].concat()
     };
-    let changes = [
-        (in_folder("ops/compose.yml", "${PWD}/data"), in_folder("infra/compose.yml", "${PWD}/data")),
-        (from_above("${PWD}/data"), from_above("./data")),
+    let from_above = ("up.sh", "#!/bin/sh\ndocker compose -f ops/compose.yml up -d\n");
+    let from_inside = ("up.sh", "#!/bin/sh\ncd ops\ndocker compose up -d\n");
+    let other_starts_from_above = [
+        ("up.sh", "#!/bin/sh\nexport COMPOSE_FILE=ops/compose.yml\ndocker compose up -d\n"),
+        ("up.sh", "#!/bin/sh\ndocker compose --project-directory ops up -d\n"),
+        ("Jenkinsfile", "node {\n  sh 'docker compose -f ops/compose.yml up -d'\n}\n"),
     ];
+
+    let mut changes = vec![
+        (in_folder("ops/compose.yml", "${PWD}/data"), in_folder("infra/compose.yml", "${PWD}/data")),
+        (with("${PWD}/data", from_above), with("./data", from_above)),
+        (with("${PWD}/data", from_inside), with("${PWD}/data", from_above)),
+    ];
+    changes.extend(other_starts_from_above.map(|start| (with("./data", start), with("${PWD}/data", start))));
     expect(c, &changes, &Outcome::NeedsReview);
-    expect(c, &[(from_above("${PWD}/a"), from_above("${PWD}/b"))], &Outcome::Moved);
+    expect(c, &[(with("${PWD}/a", from_above), with("${PWD}/b", from_above))], &Outcome::Moved);
+    expect(c, &[(with("./data", from_inside), with("${PWD}/data", from_inside))], &Outcome::Same);
+
+    let job = "on: push\njobs:\n  test:\n    runs-on: ubuntu-latest\n    steps:\n      - run: docker compose -f ops/compose.yml up -d\n";
+    let with_test = with("${PWD}/data", (".github/workflows/ci.yml", job));
+    expect(c, &[(in_folder("ops/compose.yml", "${PWD}/data"), with_test)], &Outcome::Same);
 }
 
 fn advice(c: &mut Complaints) {
@@ -199,10 +218,21 @@ fn started_as(name: &str) -> Files {
     [compose(&[]), vec![("deploy.sh", format!("#!/bin/sh\ndocker compose -p {name} up -d\n"))]].concat()
 }
 
+fn unnamed_started_as(name: &str) -> Files {
+    let mut files = started_as(name);
+    files[0].1 = files[0].1.replace("name: shop\n", "");
+    files
+}
+
 fn properties(directory: &str) -> Files {
     vec![("server.properties", format!("{PROPERTIES}log.dirs={directory}\n"))]
 }
 
 fn claim(name: &str) -> Files {
     vec![("bus.yaml", format!("{POD}        claimName: {name}\n"))]
+}
+
+fn sub_path(folder: &str) -> Files {
+    let pod = claim("store").remove(0).1;
+    vec![("bus.yaml", pod.replace("mountPath: /store", &format!("mountPath: /store, subPath: '{folder}'")))]
 }

@@ -43,6 +43,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("ephemeral_data::a restart of several pods fails", restart_of_pods),
         trial("ephemeral_data::a restart on one machine is announced", restart_on_one_machine),
         trial("ephemeral_data::the name of a cluster on several hosts", names_on_hosts),
+        trial("ephemeral_data::the names in the files", names_in_files),
         trial("ephemeral_data::the name of a cluster on one machine", name_on_one_machine),
         trial("ephemeral_data::an ephemeral node pool", node_pool),
         trial("ephemeral_data::an older baseline has the hint", older_baseline),
@@ -117,6 +118,7 @@ fn names_on_hosts(c: &mut Complaints) {
         ("non-prod", "info"),
         ("products", "info"),
         ("examples/prod", "info"),
+        ("production-ready", "info"),
     ];
     for (name, expected) in names {
         let folder = scratch::new_folder();
@@ -132,6 +134,26 @@ fn names_on_hosts(c: &mut Complaints) {
     let prod = folder.path().join("prod");
     write_hosts(&prod, "4.1.0");
     c.equal("from inside", &"warning", &finding(&prod, "KL611", &[]).0.as_str());
+}
+
+fn names_in_files(c: &mut Complaints) {
+    let pools = [
+        ("kafka.yaml", STRIMZI.replace("bus", "bus-prod"), "warning"),
+        ("kafka.yaml", STRIMZI.replace("metadata: {", "metadata: {namespace: production, "), "warning"),
+        ("examples/kafka.yaml", STRIMZI.replace("bus", "bus-prod"), "info"),
+    ];
+    for (file, text, expected) in pools {
+        let folder = scratch::new_folder();
+        run::write(folder.path(), file, &text);
+        c.equal(&text, &expected, &finding(folder.path(), "KL303", &[]).0.as_str());
+    }
+
+    let folder = scratch::new_folder();
+    write_hosts(folder.path(), "4.1.0");
+    for id in 1..=3 {
+        run::write(folder.path(), format!("host{id}/.env"), "COMPOSE_PROJECT_NAME=prod\n");
+    }
+    c.equal("a Compose project", &"warning", &finding(folder.path(), "KL611", &[]).0.as_str());
 }
 
 fn name_on_one_machine(c: &mut Complaints) {

@@ -111,6 +111,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("topic_edits::other edits need none", harmless),
         trial("topic_edits::wherever the command is", places),
         trial("topic_edits::a step that may delete messages says so first", retention),
+        trial("topic_edits::a topic never has fewer replicas than it needs", order),
         trial("topic_edits::the step follows the restarts", after_restart),
     ]
 }
@@ -119,6 +120,7 @@ pub(super) fn trials() -> Vec<Trial> {
 struct Plan {
     verdict: String,
     steps: Vec<String>,
+    findings: String,
     is_passed: bool,
 }
 
@@ -137,6 +139,7 @@ fn plan(path: &str, before: &str, after: &str) -> Plan {
     Plan {
         verdict: text(&json["verdict"]).to_owned(),
         steps: steps.iter().map(|step| text(step).to_owned()).collect(),
+        findings: json["clusters"][0]["diagnostics"].to_string(),
         is_passed: ran.code == 0,
     }
 }
@@ -184,6 +187,17 @@ fn retention(c: &mut Complaints) {
     c.has(&before_command("", "--config cleanup.policy=compact"), &[MAY_DELETE]);
     c.lacks(&before_command(day, week), &[MAY_DELETE]);
     c.lacks(&before_command(day, "--config retention.ms=-1"), &[MAY_DELETE]);
+}
+
+fn order(c: &mut Complaints) {
+    let one = "CREATE --topic a --replication-factor 1";
+    let three = "CREATE --topic a --replication-factor 3 --config min.insync.replicas=2";
+    let is_reassigned_first = |before, after| {
+        let findings = plan_for_script(before, after).findings;
+        findings.find("--execute").unwrap() < findings.find("kafka-configs").unwrap()
+    };
+    c.equal("more replicas", &true, &is_reassigned_first(one, three));
+    c.equal("fewer replicas", &false, &is_reassigned_first(three, one));
 }
 
 fn after_restart(c: &mut Complaints) {

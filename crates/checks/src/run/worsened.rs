@@ -57,18 +57,31 @@ pub(super) fn mark(
         return;
     }
     let earlier = Earlier::new(before, cx);
-    let mut by_cluster: Groups<Option<ClusterRef>, (&mut Finding, Trend)> = Groups::default();
+    let mut by_cluster: Groups<Option<ClusterRef>, &mut Finding> = Groups::default();
     for finding in found.iter_mut().filter(|finding| is_compared(finding)) {
-        let trend = earlier.trend(&problem(finding, cx));
-        finding.is_worsened = trend == Trend::Worse;
-        by_cluster.add(finding.cluster, (finding, trend));
+        by_cluster.add(finding.cluster, finding);
     }
 
     for (cluster, findings) in by_cluster {
-        let Some(cluster) = cluster else { continue };
-        let formation = clusters.get(cluster).and_then(|reported| reported.formation.as_ref());
-        if let Some((now, old_cluster)) = formation.zip(earlier.cluster(cx, cluster)) {
-            mark_causes_of_verdict(findings, now, &earlier, old_cluster);
+        let old_cluster = cluster.and_then(|cluster| earlier.cluster(cx, cluster));
+        let old_count = old_cluster.and_then(|old| earlier.counts.get(&old));
+        let has_lost_problem = old_count.is_some_and(|count| findings.len() < *count);
+
+        let mut trends = Vec::new();
+        for finding in findings {
+            let mut problem = problem(finding, cx);
+            // If the other nodes are repaired first, a voter list that was left alone differs from theirs in more voters.
+            if has_lost_problem && earlier.has_same_setting(cx, &problem) {
+                problem.differing_voters.clear();
+            }
+            let trend = earlier.trend(&problem);
+            finding.is_worsened = trend == Trend::Worse;
+            trends.push((finding, trend));
+        }
+
+        let formation = cluster.and_then(|cluster| clusters.get(cluster)?.formation.as_ref());
+        if let Some((now, old_verdict)) = formation.zip(old_cluster.and_then(|old| earlier.verdict(old))) {
+            mark_causes_of_verdict(trends, now, old_verdict, has_lost_problem);
         }
     }
 }
@@ -77,17 +90,13 @@ pub(super) fn mark(
 fn mark_causes_of_verdict(
     mut findings: Vec<(&mut Finding, Trend)>,
     now: &Formation,
-    earlier: &Earlier<'_>,
-    old_cluster: ClusterRef,
+    old_verdict: ClusterVerdict,
+    has_lost_problem: bool,
 ) {
-    let old_formation =
-        earlier.revision.report.clusters.get(old_cluster).and_then(|old| old.formation.as_ref());
-    let Some(old_verdict) = old_formation.map(ClusterVerdict::of) else { return };
     if ClusterVerdict::of(now) >= old_verdict.min(ClusterVerdict::Unknown) {
         return;
     }
 
-    let has_lost_problem = findings.len() < earlier.counts.get(&old_cluster).copied().unwrap_or_default();
     let is_partly_repaired = has_lost_problem || findings.iter().any(|(_, trend)| *trend == Trend::Better);
     findings.retain(|(finding, _)| now.obstacles.iter().any(|obstacle| obstacle.code == finding.code));
     if findings.iter().any(|(_, trend)| *trend > Trend::Same) {
@@ -133,6 +142,20 @@ impl<'r> Earlier<'r> {
     fn cluster(&self, cx: &Context<'_>, cluster: ClusterRef) -> Option<ClusterRef> {
         let old = cx.cluster_at(cluster)?.nodes.iter().find_map(|node| self.nodes.get(node))?;
         *self.clusters.get(old.at)?
+    }
+
+    fn verdict(&self, cluster: ClusterRef) -> Option<ClusterVerdict> {
+        self.revision.report.clusters.get(cluster)?.formation.as_ref().map(ClusterVerdict::of)
+    }
+
+    /// Whether all nodes with this problem have kept their value of its setting.
+    fn has_same_setting(&self, cx: &Context<'_>, problem: &Problem) -> bool {
+        let Some(key) = &problem.key else { return false };
+        let value = |node: Option<&Node>| node?.lookup(key).known().map(str::to_owned);
+        problem.subjects.iter().all(|subject| match subject {
+            Subject::Node(at) => value(self.nodes.get(at).copied()) == value(cx.model.node(*at)),
+            Subject::File(_) => false,
+        })
     }
 
     /// The earlier problems of the same rule and key that a later `subject` had.

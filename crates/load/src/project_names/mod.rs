@@ -13,7 +13,7 @@ use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
 use crate::shared::transfers::Transfer;
 use model::launch::Launch;
-use model::project_name::{NameSource, ProjectName, Site};
+use model::project_name::{NameSource, ProjectName, Site, WorkingDirectory};
 use model::stage::Stages;
 use model::{Clusters, DeploymentRef};
 use reading::compose::{Start, is_default_file, name_from_folder};
@@ -30,8 +30,6 @@ struct Project<'p, 'r> {
     /// The commands that start it on a host.
     sites: &'p [&'p Site],
     copies: &'p [Transfer],
-    /// The first `-f` of each command that starts any project.
-    first_files: &'p [&'p str],
 }
 
 /// Returns the first files of the projects that each call of Compose runs on a host, by the place of its verb.
@@ -48,10 +46,6 @@ pub(crate) fn add(
     let scripts = Scripts::read(reader, model, files);
     let sites = sites::find(&reader.sources, model, clusters, &scripts);
     let earlier = reader.options.earlier.map(|side| by_key(side.model)).unwrap_or_default();
-
-    let starts =
-        reader.calls.iter().flat_map(|routine| routine.compose_calls()).filter(|call| call.is_start());
-    let first_files = distinct(starts.filter_map(|call| call.values("-f").next()));
 
     let (mut names, mut commands) = (HashMap::default(), Vec::new());
     for (at, launch) in launches.iter().filter(|(at, _)| model.nodes_of(**at).next().is_some()) {
@@ -70,14 +64,7 @@ pub(crate) fn add(
             commands.push((*at, Vec::from_iter(on_hosts.iter().map(|one| one.place))));
         }
         let sites = Vec::from_iter(on_hosts.iter().map(|one| &one.site));
-        let project = Project {
-            reader,
-            deployment,
-            launch,
-            sites: &sites,
-            copies: &scripts.copies,
-            first_files: &first_files,
-        };
+        let project = Project { reader, deployment, launch, sites: &sites, copies: &scripts.copies };
 
         let site = match (project.site(), earlier.get(launch.key.as_str())) {
             // A command that is only added or removed does not move a cluster that runs.
@@ -186,17 +173,8 @@ impl Project<'_, '_> {
         let has_option = option.is_some() || self.launch.options.name.is_some();
         let may_be_replaced = self.has_other_option(name.as_deref())
             || (!has_option && self.has_unread_variables(site.as_ref()));
-        let may_run_elsewhere = self.may_run_elsewhere();
-        ProjectName { name, source, may_be_replaced, is_interpolated, may_run_elsewhere, site }
-    }
-
-    /// Whether Compose may run outside the project's folder, as with `docker compose -f deploy/compose.yml up`.
-    fn may_run_elsewhere(&self) -> bool {
-        let Deployment { home, files, .. } = self.deployment;
-        let Some(own_file) = files.first().map(|file| self.reader.sources.name(*file)) else { return false };
-        let is_in_other_folder =
-            |written: &str| path::normalise(written).contains('/') && script::may_be_same(written, own_file);
-        home.is_some() || self.first_files.iter().any(|written| is_in_other_folder(written))
+        let working_directory = WorkingDirectory::Unused;
+        ProjectName { name, source, may_be_replaced, is_interpolated, working_directory, site }
     }
 
     fn states_name(&self) -> bool {

@@ -15,6 +15,8 @@ pub struct PodVolume {
     pub unknown_source: Option<Text>,
     /// The folder of the volume that is mounted; empty for all of it.
     pub folder: String,
+    /// Its `subPath` as one hole, if a template fills that in.
+    pub unknown_folder: Option<Text>,
     /// `subPath`: only a folder of the volume is mounted.
     pub is_part: bool,
     /// The claim for a disk behind it, which survives the pod.

@@ -57,6 +57,8 @@ pub struct DataDir<'m> {
     pub references: Vec<String>,
     /// Where the source of its mount starts, if that depends on the folder of a Compose project.
     pub start: Option<PathStart<'m>>,
+    /// A command may give its Compose project another name than the one in `disk`.
+    pub may_be_in_other_project: bool,
     /// The mount that leads there.
     pub mount: Option<&'m Mount>,
     /// Where the files set its path, if they do.
@@ -149,6 +151,10 @@ impl DataDir<'_> {
     /// `data-$n` is not `data`, whatever `n` is.
     fn has_other_volume_name(&self, other: &DataDir<'_>) -> bool {
         let (Disk::Volume(own), Disk::Volume(theirs)) = (&self.disk, &other.disk) else { return false };
+        // The name may only have moved, as from `-p shop-$STAGE` to `name: shop-${STAGE}`.
+        if self.may_be_in_other_project != other.may_be_in_other_project {
+            return false;
+        }
         match (own.split_once(HOLE), theirs.split_once(HOLE)) {
             (Some((start, _)), None) => !theirs.starts_with(start),
             (None, Some((start, _))) => !own.starts_with(start),

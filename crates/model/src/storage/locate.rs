@@ -9,7 +9,7 @@ use crate::deployment::{Deployment, Platform, Process};
 use crate::kubernetes::pod::Pod;
 use crate::kubernetes::volume::Backing;
 use crate::node::Node;
-use crate::project_name::{NameSource, ProjectName};
+use crate::project_name::{NameSource, ProjectName, WorkingDirectory};
 use crate::tables::Model;
 use reading::container::{Mount, MountKind, MountSource};
 use reading::source::path;
@@ -130,6 +130,7 @@ fn located<'m>(model: &'m Model, node: &Node, written: &'m str, path: PartlyKnow
         inside,
         references,
         start,
+        may_be_in_other_project: ProjectName::of(model, node).is_some_and(|name| name.may_be_replaced),
         mount,
         set: None,
         has_partitions: false,
@@ -214,8 +215,8 @@ impl<'m> Locator<'m, '_> {
                 project_folder: &deployment.folder,
                 is_working_directory: starts_in_working_directory,
             });
-        let may_run_elsewhere =
-            ProjectName::of(self.model, self.node).is_some_and(|own| own.may_run_elsewhere);
+        let may_run_elsewhere = ProjectName::of(self.model, self.node)
+            .is_some_and(|own| own.working_directory == WorkingDirectory::Unknown);
         if is_compose && starts_in_working_directory && !may_run_elsewhere {
             folder.text = folder.text.replacen(HOLE, ".", 1);
             folder.references.remove(0);
@@ -311,7 +312,10 @@ impl<'m> Locator<'m, '_> {
             Some(Backing::Pod) | None if !pod.may_get_volumes => Location::in_container(),
             _ => Location::unknown(),
         };
-        location.join(with_unnamed_holes(volume.map_or("", |volume| volume.folder.trim_matches('/'))))
+        location.join(match volume.and_then(|volume| volume.unknown_folder.as_ref()) {
+            Some(folder) => self.read(folder),
+            None => with_unnamed_holes(volume.map_or("", |volume| volume.folder.trim_matches('/'))),
+        })
     }
 }
 

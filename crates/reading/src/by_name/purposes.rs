@@ -44,7 +44,7 @@ pub fn is_clearly_production(name: &str) -> bool {
     let words = || name.split(|c: char| !c.is_ascii_alphabetic());
     let is_other_stage = |word: &str| is_stage(word) && !is_live(word);
     let contradicts = |word: &str| {
-        matches!(word, "non" | "not" | "pre" | "like" | "demo" | "sample")
+        matches!(word, "non" | "not" | "pre" | "like" | "ready" | "grade" | "demo" | "sample" | "minikube")
             || is_other_stage(word)
             || is_for_examples(word)
             || is_for_tests(word)

@@ -208,6 +208,7 @@ mod tests {
                 let source = match mount.source {
                     MountSource::Bind(source, path) => format!("bind {source} {path:?}"),
                     MountSource::Volume(source) => format!("volume {source}"),
+                    MountSource::Variable(source) => format!("variable {source}"),
                     other => format!("{other:?}"),
                 };
                 format!("{source} at {}", mount.target)
@@ -229,7 +230,7 @@ mod tests {
             ("v:/d", "Anonymous at v:/d"),
             ("C:\\a:/d", "bind C:\\a None at /d"),
             ("1:/d", "volume 1 at /d"),
-            ("\u{fdd0}:/d", "Other at /d"),
+            ("\u{fdd0}:/d", "variable \u{fdd0} at /d"),
             ("\u{fdd0}/x:/d", "bind \u{fdd0}/x None at /d"),
             (":/d", "refused"),
             ("a1:/d:", "refused"),

@@ -13,6 +13,8 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("worsened: another voter", |c| is_new(c, "voter", WRONG_PORT, TWO_WRONG_PORTS)),
     ("worsened: one of two voters is repaired", |c| stays_known(c, "one", TWO_WRONG_PORTS, WRONG_PORT)),
     ("worsened: a lone voter is partly repaired", |c| stays_known(c, "lone", ONLY_ITSELF, WRONG_PORT)),
+    ("worsened: the other nodes are repaired first", others_repaired),
+    ("worsened: one of two nodes is repaired", one_node_repaired),
     ("worsened: an old comment does not hide a worse verdict", worse_verdict),
     ("worsened: a new comment accepts it", new_comment),
     ("worsened: a baseline alone sees a worse effect", baseline_alone),
@@ -88,6 +90,28 @@ fn stays_known(c: &mut Complaints, name: &str, old: &str, new: &str) {
         edit(&folder.join(OAK), old, new);
         c.lacks(&told(&folder, &["--since", "HEAD"]), &["KL116"]);
     }
+}
+
+fn others_repaired(c: &mut Complaints) {
+    let folder = repository("others", WRONG_PORT, KnownBy::Revision);
+    for file in ["ash.properties", "elm.properties", OAK] {
+        edit(&folder.join(file), "1@ash:9093", "1@ash:9099");
+    }
+    commit(&folder);
+    for file in ["ash.properties", "elm.properties"] {
+        edit(&folder.join(file), "1@ash:9099", "1@ash:9093");
+    }
+    c.lacks(&told(&folder, &["--since", "HEAD"]), &["makes the problem worse"]);
+}
+
+fn one_node_repaired(c: &mut Complaints) {
+    let folder = repository("two", RIGHT, KnownBy::Revision);
+    for file in ["elm.properties", OAK] {
+        edit(&folder.join(file), "1@ash", "1@localhost");
+    }
+    commit(&folder);
+    edit(&folder.join("elm.properties"), "1@localhost", "1@ash");
+    c.equal("exit codes", &[0, 0], &exit_codes(&folder));
 }
 
 fn worse_verdict(c: &mut Complaints) {

@@ -3,6 +3,7 @@
 use crate::base::prelude::*;
 use model::spread::spans_machines;
 use reading::by_name::is_clearly_production;
+use reading::compose::name_from_folder;
 
 const NAMED_PRODUCTION: &str = "kraftlint assumes from its name that this cluster is for production. If so, set `deployment = \"prod\"` \
     in kraftlint.toml, which turns on the other production checks too. If its data is disposable, set `deployment = \"dev\"`.";
@@ -61,11 +62,27 @@ impl Purpose {
 }
 
 fn is_named_production<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
-    // The name of a cluster depends on the PATH that is checked, so the paths of its files count too.
+    // The name of a cluster depends on the PATH that is checked, so the names of its nodes count too.
     let base = &cx.settings.path_base;
-    let is_in_production_file =
-        |node: &Node| is_clearly_production(&base.path(cx.sources.name(cx.sources.origin(node.anchor).file)));
     is_clearly_production(&cluster.name)
         || matches!(path::file_name(&base.folder), "prod" | "production")
-        || cx.nodes(cluster).all(is_in_production_file)
+        || cx.nodes(cluster).all(|node| is_clearly_production(&names_of(cx, node).join("/")))
+}
+
+/// The path of a node's file, and the names that the files give to its project, namespace, workload or Strimzi cluster.
+fn names_of(cx: &Context<'_>, node: &Node) -> Vec<String> {
+    let base = &cx.settings.path_base;
+    let mut names = vec![base.path(cx.sources.name(cx.sources.origin(node.anchor).file)).into_owned()];
+    if let Some(deployment) = cx.model.deployment_of(node.process) {
+        // The folder of a checkout can have any name, and Compose names a project after it.
+        let of_checkout = name_from_folder(path::file_name(&base.folder));
+        names.extend(deployment.name.clone().filter(|name| *name != of_checkout));
+        names.extend(deployment.namespace.clone());
+    }
+    names.extend(cx.model.process_of(node).map(|process| process.workload().name.to_string()));
+    if let Some(strimzi) = cx.model.strimzi_cluster(node) {
+        names.push(strimzi.name.to_string());
+        names.extend(strimzi.namespace.clone());
+    }
+    names
 }

@@ -185,6 +185,7 @@ impl<'m> Mounted<'m> {
             backing: self.backing(ordinal),
             unknown_source: self.unknown_source(),
             folder: self.text(self.mount.at("subPath")) + self.mount.str("subPathExpr"),
+            unknown_folder: self.if_unknown(self.mount.at("subPath")),
             is_part: self.mount.has("subPath") || self.mount.has("subPathExpr"),
             claim: (self.claim.is_some() && bound.is_none())
                 .then(|| VolumeClaim { class: class.cloned(), is_by_hand }),
@@ -200,7 +201,11 @@ impl<'m> Mounted<'m> {
     fn unknown_source(&self) -> Option<Text> {
         let fields = ["persistentVolumeClaim.claimName", "hostPath.path"];
         let field = fields.into_iter().find(|field| self.volume.has(field))?;
-        Some(fixed::uniform(self.volume.at(field), &self.name)).filter(|source| source.known().is_none())
+        self.if_unknown(self.volume.at(field))
+    }
+
+    fn if_unknown(&self, value: &Value) -> Option<Text> {
+        Some(fixed::uniform(value, &self.name)).filter(|text| text.known().is_none())
     }
 
     fn backing(&self, ordinal: Option<u32>) -> Backing {

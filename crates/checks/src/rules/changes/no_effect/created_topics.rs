@@ -56,8 +56,7 @@ pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
         let edit =
             TopicEdit { cx, old: old.topic, new: new.topic, shows_all, commands: &after, tools: &tools };
         out.extend(edit.partitions());
-        out.extend(edit.replicas());
-        out.extend(edit.configs());
+        out.extend(edit.replicas_and_configs());
     }
 }
 
@@ -93,12 +92,24 @@ impl TopicEdit<'_, '_> {
         Some(finding.advise(warning).advise(self.tools.run_after(IF_IT_EXISTS, alter)))
     }
 
-    fn replicas(&self) -> Option<Finding> {
-        let (was, is) =
-            self.changed_number(|topic| topic.replication.as_ref(), "default.replication.factor")?;
+    /// Both edits are one finding, because their order matters: with fewer replicas than `min.insync.replicas`, writes fail.
+    fn replicas_and_configs(&self) -> Option<Finding> {
+        let counts = self.changed_number(|topic| topic.replication.as_ref(), "default.replication.factor");
+        let (replicas, configs) = (counts.map(|(was, is)| self.replicas(was, is)), self.configs());
+        let adds_replicas = counts.is_some_and(|(was, is)| is > was);
+        let in_order = if adds_replicas { (replicas, configs) } else { (configs, replicas) };
+        match in_order {
+            (Some(first), Some(second)) => Some(
+                first.related(second.primary.span, "apply this one next").advise(Advice::All(second.advice)),
+            ),
+            (first, second) => first.or(second),
+        }
+    }
+
+    fn replicas(&self, was: i64, is: i64) -> Finding {
         let change = format!("changes the replication factor from {was} to {is}");
         let reassign = self.tools.run_after(IF_IT_EXISTS, Task::SetReplicas(is));
-        Some(self.finding(REPLICAS, self.new.replication.as_ref(), &change).advise(reassign))
+        self.finding(REPLICAS, self.new.replication.as_ref(), &change).advise(reassign)
     }
 
     /// The old and the new value of an option, if they differ. A command without the option gets the cluster's `default_key`.
