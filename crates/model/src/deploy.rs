@@ -45,6 +45,10 @@ pub struct Removal {
     pub place: Span,
     /// The routine in which the command is written. The deploy may only call that one.
     pub routine: String,
+    /// Where the deploy calls a routine with a name such as `reset`, if that leads to the command.
+    pub reset_call: Option<Span>,
+    /// It may be meant for other containers, and nothing but its commands shows that the routine is a deploy.
+    pub is_guess: bool,
     /// What it deletes.
     pub data: Removed,
     /// The position in [`Deploy::starts`] of the start that shares a branch with the command. `None` if it is in no branch.

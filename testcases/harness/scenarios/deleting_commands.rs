@@ -57,6 +57,7 @@ pub(super) fn trials() -> Vec<Trial> {
     let mut trials = vec![
         trial("deleting::an ignore comment accepts the command", accepted),
         trial("deleting::a password on the line is masked", masked),
+        trial("deleting::the help keeps a reset as it is", called_reset),
     ];
     for name in table().edits.into_keys() {
         trials.push(trial(format!("deleting::{name}"), move |c| replay(&name, c)));
@@ -135,6 +136,18 @@ fn masked(c: &mut Complaints) {
         c.has(&out, &["[KL974]", "down -v"]);
         c.lacks(&out, &["sesame", "tiger"]);
     }
+}
+
+fn called_reset(c: &mut Complaints) {
+    let (folder, mut files) = (scratch::new_folder(), table().clusters["volume"].clone());
+    files.insert("Makefile".to_owned(), "clean:\n\tDC down -v\n\nship: «¦clean»\n\tDC up -d".to_owned());
+    write(&folder.path().join("before"), &files, "${1}");
+    write(&folder.path().join("after"), &files, "${2}");
+
+    let out = run::run(folder.path(), &["changes", "--before", "before", "after"]).out;
+    let words = Vec::from_iter(out.split_whitespace()).join(" ");
+    c.has(&words, &["Makefile:4:1 (the deploy runs it here)", "leave it as it is"]);
+    c.lacks(&words, &["Remove this option"]);
 }
 
 /// Writes one revision. `side` is the group of the pattern that has its text.

@@ -42,6 +42,22 @@ clusters:
   host folder:
     compose.yml: *compose
     .env: DATA=/srv/kafka
+  overlay:
+    compose.yml: *compose
+    compose.ci.yml: "name: shop-ci\nservices:\n  kafka: {environment: {KAFKA_HEAP_OPTS: -Xmx256m}}"
+    deploy.sh: DC up -d
+  unset variable:
+    compose.yml: *compose
+    compose.override.yml: "services:\n  kafka: {volumes: ['${STORE}:/var/lib/kafka/data']}"
+  below a variable:
+    compose.yml: *compose
+    compose.override.yml: "services:\n  kafka: {volumes: ['${STORE}/kafka/logs:/var/lib/kafka/data']}"
+  default:
+    compose.yml: *compose
+    compose.override.yml: "services:\n  kafka: {volumes: ['${STORE:-./store}/kafka:/var/lib/kafka/data']}"
+  home:
+    compose.yml: *compose
+    compose.override.yml: "services:\n  kafka: {volumes: ['${HOME}/kafka:/var/lib/kafka/data']}"
   host:
     server.properties: |
       process.roles=broker,controller
@@ -135,6 +151,15 @@ edits:
       - {up.sh: "DC down\n«¦docker volume prune -af --filter label=com.docker.compose.project=site»\nDC up -d"}
       - {up.sh: "DC down\n«¦docker volume prune -af --filter label=temporary»\nDC up -d"}
       - {up.sh: "DC down\n«¦docker volume ls -q | grep cache | xargs docker volume rm»\nDC up -d"}
+      - {up.sh: "DC down\n«¦docker volume ls -q | grep data | xargs -r docker volume rm»\nDC up -d", finds: KL974 volume rm}
+      - {up.sh: "DC down\n«¦docker volume rm $(docker volume ls -q | grep '^shop_')»\nDC up -d", finds: KL974 volume rm}
+      - {up.sh: "DC down\n«¦docker volume rm $(docker volume ls -q | grep -v data)»\nDC up -d"}
+      - {up.sh: "DC down\n«¦docker volume ls -q | grep '^data' | xargs docker volume rm»\nDC up -d"}
+      - {up.sh: "DC down\n«¦docker volume ls -q | grep shop | grep cache | xargs docker volume rm»\nDC up -d"}
+      - {up.sh: "DC down\n«¦docker volume ls -q; grep shop old.txt | xargs docker volume rm»\nDC up -d"}
+      - {up.sh: "DC rm -sf \"$SERVICE\"\n«¦docker volume prune -af»\nDC up -d"}
+      - {up.sh: "DC stop $1\nDC rm -f\n«¦docker volume prune -af»\nDC up -d"}
+      - {up.sh: "DC rm -sf kafka $SERVICE\n«¦docker volume prune -af»\nDC up -d", finds: KL974 volume prune}
       - {up.sh: "DC down\n«¦docker system prune -af; docker image prune -af»\nDC up -d"}
       - {up.sh: "DC down\nDC up -d\n«¦docker volume prune -af»"}
       - {up.sh: "«¦docker system prune -af --volumes»\nDC up -d"}
@@ -168,6 +193,47 @@ edits:
       - {up.sh: "«¦[ -f store/kafka/meta.properties ] || rm -rf store/kafka»\nDC up -d"}
       - {up.sh: ". ./.env\n«¦rm -rf $DATA/*»\nDC up -d", finds: KL974 $DATA/*}
       - {up.sh: ". ./.env\n«¦rm -rf $DATA/lost+found $DATA_OLD»\nDC up -d"}
+      - {up.sh: "«¦(cd \"$WEB\" && rm -rf store)»\nDC up -d"}
+      - {up.sh: "«¦cd \"$(mktemp -d)\"\nrm -rf store\ncd -»\nDC up -d"}
+      - {up.sh: "«¦(cd $WEB && rm -rf store)»\n(cd $APP && DC up -d)"}
+      - {up.sh: "«¦ssh box \"cd $WEB && rm -rf store\"»\nssh box \"cd $APP && DC up -d\""}
+      - {up.sh: "«¦rm -rf \"$(cd \"$WEB\" && pwd)/store\"»\nDC up -d"}
+      - {up.sh: "«¦rm -rf \"$(cd \"$(dirname \"$0\")/site\" && pwd)/store\"»\nDC up -d"}
+      - {bin/up.sh: "«¦rm -rf \"$(dirname \"$0\")/store\"»\nDC up -d"}
+      - {bin/up.sh: "«¦(cd \"$(dirname \"$0\")\" && rm -rf store)»\nDC up -d"}
+      - {up.sh: "«¦(cd site && ./tidy.sh)»\nDC up -d", site/tidy.sh: rm -rf store}
+      - {up.sh: "«¦make -C site tidy»\nDC up -d", site/Makefile: "tidy:\n\trm -rf store"}
+      - {up.sh: "«¦./bin/tidy.sh»\nDC up -d", bin/tidy.sh: rm -rf store, finds: KL974 store}
+      - {up.sh: "cd \"$APP\"\n«¦(cd store && rm -rf kafka)»\nDC up -d", finds: KL974 kafka}
+      - {up.sh: "«¦rm -rf $APP/store»\ncd ${APP}\nDC up -d", finds: KL974 $APP/store}
+      - {up.sh: "ssh box \"cd $APP && «¦rm -rf store && »DC up -d\"", finds: KL974 store}
+      - {bin/up.sh: "«¦rm -rf $(dirname $0)/../store»\nDC up -d", finds: KL974 $(dirname $0)/../store}
+      - {bin/up.sh: "TOP=$(dirname \"$HERE\")\n«¦rm -rf $TOP/store»\nDC up -d", finds: KL974 $TOP/store}
+      - {up.sh: "DIR=${DIR:-./store}\n«¦rm -rf $DIR»\nDC up -d", finds: KL974 $DIR}
+    unset variable:
+      - {up.sh: "«¦rm -rf $STORE»\nDC up -d", finds: KL974 $STORE}
+      - {up.sh: "«¦rm -rf ${STORE:?}/*»\nDC up -d", finds: 'KL974 ${STORE:?}/*'}
+      - {up.sh: "«¦cd $STORE && rm -rf * && cd -»\nDC up -d", finds: KL974 *}
+      - {up.sh: "«¦docker run --rm -v $STORE:/d alpine rm -rf /d/*»\nDC up -d", finds: KL974 /d/*}
+      - {up.sh: "«¦if [ -d $STORE ]; then rm -rf $STORE; fi»\nDC up -d", finds: KL974 $STORE}
+      - {up.sh: "«¦if [ -d $MARKER ]; then rm -rf $STORE; fi»\nDC up -d"}
+      - {Makefile: "up:\n«¦\trm -rf $(STORE)\n»\tDC up -d", finds: KL974 $(STORE)}
+      - {up.sh: "«¦rm -rf $OTHER ${STORE}.bak ${STORE}_old $STORE/tmp $STORE/$PART $STORE/../web»\nDC up -d"}
+      - {up.sh: "«¦(cd site && rm -rf *)\n(cd $OTHER && rm -rf *)\nrm -rf ./*»\nDC up -d"}
+    below a variable:
+      - {up.sh: "«¦rm -rf $STORE/kaf*»\nDC up -d", finds: KL974 $STORE/kaf*}
+      - {up.sh: "«¦rm -rf ${STORE}/{web,kafka}»\nDC up -d", finds: 'KL974 ${STORE}/{web,kafka}'}
+      - {up.sh: "«¦rm -rf $STORE/logs $STORE/web»\nDC up -d"}
+      - {up.sh: "«¦rm -rf $STORE/logs $STORE/web»\nDC up -d", .env: STORE=/srv}
+      - {up.sh: "«¦rm -rf $STORE/kafka»\nDC up -d", .env: STORE=/srv, finds: KL974 $STORE/kafka}
+    default:
+      - {up.sh: "«¦rm -rf ${STORE:-./store}»\nDC up -d", finds: 'KL974 ${STORE:-./store}'}
+      - {up.sh: "«¦rm -rf $STORE/kafka»\nDC up -d", finds: KL974 $STORE/kafka}
+      - {up.sh: "«¦rm -rf ${STORE:-./store}/web $STORE/store»\nDC up -d"}
+    home:
+      - {up.sh: "«¦rm -rf $HOME/kafka»\nDC up -d", finds: KL974 $HOME/kafka}
+      - {up.sh: "«¦rm -rf ~/kafka/*»\nDC up -d", finds: KL974 ~/kafka/*}
+      - {up.sh: "«¦rm -rf ~/.cache $HOME/web kafka»\nDC up -d"}
     host folder:
       - {up.sh: "DC down\n«¦rm -rf /srv/kafka/*»\nDC up -d", finds: KL974 /srv/kafka/*}
       - {up.sh: "DC down\n«¦rm -rf /srv/kafka-old /var/lib/kafka/data»\nDC up -d"}
@@ -211,6 +277,13 @@ edits:
       - {up.sh: "DC up -d\n«¦if [ -n \"$1\" ]; then TOPICS localhost:9092 --delete --topic $1; fi»"}
       - {admin.sh: "«¦docker exec mq TOPICS localhost:9092 --delete --topic $1»"}
       - {up.sh: "DC up -d\n«¦TOPICS localhost:9092 --create --topic ping-$$\nTOPICS localhost:9092 --delete --topic 'ping-.*'»"}
+      - {up.sh: "DC up -d\n«¦echo a | DC exec -T kafka /opt/kafka/bin/kafka-console-producer.sh --bootstrap-server kafka:9094 --topic ping\nTOPICS localhost:9092 --delete --topic ping»"}
+      - {up.sh: "DC up -d\n«¦echo a | kcat -P -b localhost:9092 -t ping\nTOPICS localhost:9092 --delete --topic ping»"}
+      - {up.sh: "DC up -d\nkcat -C -b localhost:9092 -t a\n«¦TOPICS localhost:9092 --delete --topic a»", finds: KL974 --delete}
+      - {up.sh: "DC up -d\n«¦TOPICS localhost:9092 --delete --topic a»\necho a | kcat -P -b localhost:9092 -t a", finds: KL974 --delete}
+      - {up.sh: "DC up -d\n«¦TOPICS localhost:9092 --create --topic $NEW\nTOPICS localhost:9092 --delete --topic $OLD»", finds: KL974 --delete}
+      - {up.sh: "DC up -d\n«¦TOPICS localhost:9092 --create --topic a-$NEW\nTOPICS localhost:9092 --delete --topic a-$OLD»", finds: KL974 --delete}
+      - {up.sh: "DC up -d\n«¦TOPICS localhost:9092 --create --topic $T\nTOPICS localhost:9092 --delete --topic \"${T}\"»"}
       - {up.sh: "DC up -d\nTOPICS localhost:9092 --create --topic a\n«¦TOPICS localhost:9092 --delete --topic '.*'»", finds: KL974 --delete}
       - {.gitlab-ci.yml: "a:\n  script: DC up -d\n«¦b:\n  needs: [a]\n  script: TOPICS localhost:9092 --delete --topic a»", finds: KL974 --delete}
       - {.gitlab-ci.yml: "a:\n  script: DC up -d\n«¦b:\n  needs: [a]\n  when: manual\n  script: TOPICS localhost:9092 --delete --topic a»"}
@@ -259,6 +332,20 @@ edits:
       - {up.sh: "«¦if [ -n \"$NEW\" ]; then ssh box 'DC down -v'; fi»\nssh box 'DC up -d'"}
       - {up.sh: "site() { DC -f site/compose.yml \"$@\"; }\nsite down «¦-v»\nsite up -d\nDC up -d"}
       - {up.sh: "./up.sh\n«¦true»\nDC up -d"}
+      - {up.sh: "if [ -n \"$(DC ps -q)\" ]; then\n  DC down «¦-v»\nfi\nDC up -d", finds: KL974 -v}
+      - {up.sh: "if docker ps | grep -q mq; then\n  date\n  DC down «¦-v»\nfi\nDC up -d", finds: KL974 -v}
+      - {up.sh: "N=$(DC ps -q | wc -l)\nif [ $N -gt 0 ]; then DC down; fi\n«¦docker volume prune -af»\nDC up -d", finds: KL974 volume prune}
+      - {up.sh: "if DC ps | grep -q unhealthy; then DC down «¦-v»; fi\nDC up -d"}
+      - {up.sh: "if [ -z \"$(DC ps -q)\" ]; then DC down «¦-v»; fi\nDC up -d"}
+      - {up.sh: "if [ -n \"$(DC ps -q)\" ]; then DC down «¦-v»; exit; fi\nDC up -d"}
+      - {up.sh: "[ -n \"$(DC ps -q)\" ] && [ $1 = new ] && DC down «¦-v»\nDC up -d"}
+      - {up.sh: "if [ -n \"$(DC ps -q)\" ]; then echo runs; fi\ncase $1 in new) DC down «¦-v»;; esac\nDC up -d"}
+      - {up.sh: "DC ps | grep -q Up && echo runs\ncase $1 in new) DC down «¦-v»;; esac\nDC up -d"}
+      - {up.sh: "if ! DC ps | grep -q Up; then DC down «¦-v»; fi\nDC up -d"}
+      - {up.sh: "if [ -n \"$(DC ps -q)\" ]; then echo runs; else DC down «¦-v»; fi\nDC up -d"}
+      - {up.sh: "if [ -n \"$(DC ps -q)\" ] && [ $1 = new ]; then DC down «¦-v»; fi\nDC up -d"}
+      - {up.sh: "if [ -n \"$(DC ps -q)\" ]; then\n  if [ $1 = new ]; then DC down «¦-v»; fi\nfi\nDC up -d"}
+      - {up.sh: "if [ $1 = new ]; then\n  if [ -n \"$(DC ps -q)\" ]; then echo runs; fi\n  DC down «¦-v»\nfi\nDC up -d"}
 
   names:
     volume:
@@ -279,6 +366,34 @@ edits:
       - {try.sh: "«¦bye() { DC down -v; }\ntrap bye EXIT\nbye\nDC up -d\n./check»"}
       - {try.sh: "«¦DC down -v\nDC up --exit-code-from web»"}
       - {e2e.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d"}
+      - {resetKafka.sh: "«¦DC down -v\nDC up -d»"}
+      - {loadtest.sh: "«¦DC down -v\nDC up -d»"}
+      - {Makefile: "up:\n\tDC up -d\nclean:\n\tDC down -v\n«¦resetdb: clean up\nitest: clean up»"}
+      - {package.json: '{"scripts": {"up": "DC up -d"«¦, "pretest": "DC down -v && DC up -d"»}}'}
+      - {loadtest.sh: "DC down «¦-v»\nDC up -d", finds: KL974 -v}
+      - {perf/run.sh: "«¦DC down -v\nDC up -d»"}
+      - {pull-latest.sh: "«¦DC down -v\nDC up -d»", finds: KL974 -v}
+      - {update.sh: "«¦./resetKafka.sh»\nDC up -d", resetKafka.sh: "DC down\ndocker volume rm shop_data", finds: KL974 shop_data}
+      - {recreate-prod.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d", finds: KL974 shop_data}
+      - {clear-prod.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d"}
+      - {build-and-run.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d", finds: KL974 shop_data}
+      - {build.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d"}
+      - {WORKFLOW: "jobs:\n build:\n  runs-on: self-hosted\n  environment: production\n  steps:\n  - run: DC down«¦; docker volume rm shop_data»\n  - run: DC up -d", finds: KL974 shop_data}
+      - {.gitlab-ci.yml: "build:\n  environment: {name: staging}\n  script: [DC down, «¦docker volume rm shop_data,» DC up -d]", finds: KL974 shop_data}
+      - {.gitlab-ci.yml: "build:\n  environment: test\n  script: [DC down, «¦docker volume rm shop_data,» DC up -d]"}
+      - {WORKFLOW: "jobs:\n build:\n  runs-on: self-hosted\n  steps:\n  - run: DC down«¦; docker volume rm shop_data»\n  - run: DC up -d"}
+
+  other containers:
+    overlay:
+      - {run.sh: "«¦DC -f compose.yml -f compose.ci.yml down -v\nDC -f compose.yml -f compose.ci.yml up -d»"}
+      - {run.sh: "DC -f compose.yml -f compose.ci.yml down\n«¦docker volume prune -af»\nDC -f compose.yml -f compose.ci.yml up -d"}
+      - {deploy.sh: "DC up -d\n«¦DC -f compose.yml -f compose.ci.yml exec kafka TOPICS localhost:9092 --delete --topic a»", run.sh: DC -f compose.yml -f compose.ci.yml up -d}
+      - {up.sh: "«¦DC -f compose.yml -f compose.ci.yml down -v\nDC up -d»", run.sh: DC -f compose.yml -f compose.ci.yml up -d}
+      - {up.sh: "«¦DC down -v\nDC up -d»", finds: KL974 -v}
+    volume:
+      - {up.sh: "«¦DC down -v \"$SERVICE\"\nDC up -d»"}
+      - {up.sh: "DC down «¦-v» $OPTIONS\nDC up -d", finds: KL974 -v}
+      - {deploy.sh: "«¦DC down -v $OPTIONS\nDC up -d»", finds: KL974 -v}
 
   not new:
     volume:
@@ -332,6 +447,7 @@ edits:
       - {WORKFLOW: "jobs:\n a:\n  if: inputs.new\n  runs-on: self-hosted\n  steps:\n  - run: DC down «¦-v»\n b:\n  needs: a\n  runs-on: self-hosted\n  steps:\n  - run: DC up -d"}
       - {.gitlab-ci.yml: "stages: [stop, ship]\nb:\n  stage: ship\n  script: DC up -d\nclean:\n  stage: stop\n  script: DC down «¦-v»", finds: KL974 -v}
       - {.gitlab-ci.yml: ".base:\n  before_script: DC down «¦-v»\nship:\n  extends: .base\n  script: DC up -d", finds: KL974 -v}
+      - {.gitlab-ci.yml: "ship:\n  script: DC up -d\n  before_script: DC down «¦-v»", finds: KL974 -v}
       - {.gitlab-ci.yml: "stages: [stop, ship]\nb:\n  stage: ship\n  script: DC up -d\nclean:\n  stage: stop\n  when: manual\n  script: DC down «¦-v»"}
       - {.gitlab-ci.yml: "stages: [ship, stop]\nclean:\n  stage: stop\n  script: DC down «¦-v»\nb:\n  stage: ship\n  script: DC up -d"}
       - {.gitlab-ci.yml: "a:\n  stage: build\n  script: [DC up -d, ./check, DC down «¦-v»]\nb:\n  stage: deploy\n  script: DC up -d"}
@@ -356,5 +472,6 @@ edits:
       - {up.sh: "DC -p shop-«$STAGE¦${STAGE}» up -d"}
       - {up.sh: "DC -p shop-«$STAGE¦$TARGET» up -d"}
       - {up.sh: "DC -p «shop¦$NAME» up -d"}
+      - {package.json: '{"scripts": {"pretest": "DC «¦-p shop-test» up -d"}}'}
     folder:
       - {up.sh: "DC -p \"«shop¦store»-$STAGE\" up -d"}

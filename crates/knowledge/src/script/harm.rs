@@ -29,10 +29,14 @@ pub fn removed_folders(command: &Command) -> Vec<Text> {
     }
 }
 
-/// Does `rm -r` with this path or shell pattern delete all that is in `folder`? Both must be normalised.
+/// Does `rm -r` with this path or shell pattern delete all that is in `folder`? Both must be normalised, and `${NAME}` only matches itself.
 pub fn removes_folder(pattern: &str, folder: &str) -> bool {
-    let Some((start, rest)) = pattern.split_once('{') else { return leads_to(pattern, folder) };
-    let Some((choices, end)) = rest.split_once('}') else { return false };
+    let brace = pattern
+        .match_indices('{')
+        .map(|(at, _)| pattern.split_at(at))
+        .find(|(start, _)| !start.ends_with('$'));
+    let Some((start, rest)) = brace else { return leads_to(pattern, folder) };
+    let Some((choices, end)) = rest.trim_start_matches('{').split_once('}') else { return false };
     choices.split(',').any(|choice| leads_to(&format!("{start}{choice}{end}"), folder))
 }
 

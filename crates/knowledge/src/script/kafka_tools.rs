@@ -3,7 +3,7 @@
 use super::wrapper::program;
 use super::{Command, Word};
 use reading::source::Span;
-use reading::text::{HOLE, Text};
+use reading::text::{HOLE, Slice, Text};
 
 /// The cluster id that `kafka-storage format` is called with.
 #[derive(Debug, Clone)]
@@ -386,6 +386,16 @@ pub fn delete_topic(command: &Command) -> Option<DeleteTopic> {
     let all = arguments(rest, TOPICS);
     let value = |name| all.iter().find(|argument| argument.name == Some(name))?.value.clone();
     Some(DeleteTopic { name: value("topic")?, bootstrap: value("bootstrap-server")?, option })
+}
+
+/// The topic to which a command writes, if it is one of Kafka's producers or `kcat -P`.
+pub fn produced_topic(command: &Command) -> Option<Slice<'_>> {
+    let option_for_topic = |tool: &str| match tool {
+        "kcat" | "kafkacat" => command.has_word("-P").then_some("-t"),
+        _ => (tool.starts_with("kafka-") && tool.contains("-producer")).then_some("--topic"),
+    };
+    let (option, ..) = behind_any(command, option_for_topic)?;
+    command.value(option)
 }
 
 /// `kafka-run-class kafka.Kafka`, which the start script calls in the end.

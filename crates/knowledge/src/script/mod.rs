@@ -56,7 +56,8 @@ pub use effect::written_by;
 pub use folder_copies::{FolderCopy, folder_copies};
 pub use heredoc::{HereDocument, here_documents, here_documents_in, written_to};
 pub use kafka_tools::{
-    ClusterId, CreateTopic, DeleteTopic, Format, ServerStart, create_topic, delete_topic, server_start,
+    ClusterId, CreateTopic, DeleteTopic, Format, ServerStart, create_topic, delete_topic, produced_topic,
+    server_start,
 };
 pub use keytool::Certificate;
 pub(crate) use paths::has_extension;

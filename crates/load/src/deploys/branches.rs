@@ -1,13 +1,17 @@
 //! The conditions under which a command runs.
 
 use super::step::Step;
+use super::variables::partly_known;
 use crate::shared::compose_calls::RoutineCalls;
 use crate::shared::delivery::digest;
 use crate::shared::prelude::*;
-use crate::shared::routines::{Purpose, Routine, Shell};
+use crate::shared::routines::{Purpose, Routine, Shell, has_word};
 
 /// Conditions of GitHub that hold in a normal run.
 const USUAL_CONDITIONS: [&str; 3] = ["!cancelled()", "always()", "success()"];
+
+/// With one of these texts, a test for containers asks whether they have failed or are missing.
+const FOR_FAILED_CONTAINERS: [&str; 7] = [" -qv", " -v", "dead", "exit", "paused", "restarting", "unhealthy"];
 
 /// The calls of Compose that are written inside a function, a loop or a branch.
 pub(super) struct CallsInBlocks<'r> {
@@ -44,26 +48,44 @@ impl<'r> CallsInBlocks<'r> {
     }
 }
 
-/// The [branches](Step::branches) of a command. `script` stands for its script, and `previous` is the command before it.
-pub(super) fn of(
-    sources: &Sources,
-    shell: &Shell,
-    script: u64,
-    command: &Command,
-    previous: Option<&Command>,
-) -> Vec<u64> {
-    let conditions = shell.conditions.iter().map(|condition| condition.trim_matches(['$', '{', '}', ' ']));
-    let mut branches =
-        Vec::from_iter(conditions.filter(|condition| !USUAL_CONDITIONS.contains(condition)).map(digest));
+/// Lists the branches around the commands of one shell.
+pub(super) struct Branches {
+    /// Those that run whenever there is a cluster, and are therefore left out.
+    usual: HashSet<u64>,
+}
 
-    let mut own = script::branches_of(command);
-    if let [outer @ .., _] = own
-        && previous.is_some_and(|test| only_tests_existence(sources, test, command))
-    {
-        own = outer;
+impl Branches {
+    /// Each of the `commands` comes with the digest that stands for its script.
+    pub(super) fn new<'c>(sources: &Sources, commands: impl Iterator<Item = (u64, &'c Command)>) -> Branches {
+        let (mut usual, mut previous) = (HashSet::default(), None);
+        for (script, command) in commands {
+            let branches = script::branches_of(command);
+            if let Some(test) = previous
+                && let Some(opened) = branches.get(script::branches_of(test).len())
+                && (tests_existence(sources, test, command) || tests_for_containers(sources, test))
+                && is_whole_condition(sources, test, command)
+            {
+                usual.insert(digest((script, opened.number)));
+            }
+            // The commands behind such a branch do not run with it.
+            if let ("exit" | "return", Some(left)) = (command.program(), branches.last()) {
+                usual.remove(&digest((script, left.number)));
+            }
+            if !command.delegates {
+                previous = Some(command);
+            }
+        }
+        Branches { usual }
     }
-    branches.extend(own.iter().map(|branch| digest((script, branch.number))));
-    branches
+
+    /// The [branches](Step::branches) of a command.
+    pub(super) fn of(&self, shell: &Shell, script: u64, command: &Command) -> Vec<u64> {
+        let conditions =
+            shell.conditions.iter().map(|condition| condition.trim_matches(['$', '{', '}', ' ']));
+        let conditions = conditions.filter(|condition| !USUAL_CONDITIONS.contains(condition)).map(digest);
+        let own = script::branches_of(command).iter().map(|branch| digest((script, branch.number)));
+        conditions.chain(own.filter(|branch| !self.usual.contains(branch))).collect()
+    }
 }
 
 /// Is the command in a function or a branch of `case` with a name such as `reset`, which nothing shows to run?
@@ -81,31 +103,68 @@ pub(super) fn is_in_make_conditional(sources: &Sources, target: &Routine, place:
     before.matches("\nif").count() > before.matches("\nendif").count()
 }
 
-/// Is `test` the whole condition for `command`, and does it only ask whether what that deletes exists?
+fn words_of_test(test: &Command) -> Vec<&str> {
+    test.texts().filter(|word| !matches!(*word, "]" | "]]")).collect()
+}
+
+/// Does `test` only ask whether what `command` deletes exists?
 ///
 /// `if [ -d data ]; then rm -r data; fi` deletes the data whenever there is any.
-fn only_tests_existence(sources: &Sources, test: &Command, command: &Command) -> bool {
-    let words = Vec::from_iter(test.texts().filter(|word| !matches!(*word, "]" | "]]")));
-    let subject = match words.as_slice() {
-        ["[" | "[[" | "test", "-d" | "-e", subject]
-        | ["grep", .., subject]
-        | [.., "volume", "inspect", subject] => subject,
-        _ => return false,
+fn tests_existence(sources: &Sources, test: &Command, command: &Command) -> bool {
+    let words = words_of_test(test);
+    let asks = matches!(
+        words.as_slice(),
+        ["[" | "[[" | "test", "-d" | "-e", _] | ["grep", .., _] | [.., "volume", "inspect", _]
+    );
+    let Some(subject) = words.len().checked_sub(1).and_then(|last| test.words.get(last)).filter(|_| asks)
+    else {
+        return false;
     };
-    let subject = subject.trim_matches(['^', '$']);
+    let subject = partly_known(sources, subject.text.slice());
+    command.words.iter().map(|word| partly_known(sources, word.text.slice())).any(|word| {
+        word.text.trim_end_matches("/*") == subject.text.trim_matches(['^', '$'])
+            && word.references == subject.references
+    })
+}
+
+/// Does `test` only ask whether containers run, as `[ -n "$(docker compose ps -q)" ]` and `docker ps | grep -q kafka` do?
+fn tests_for_containers(sources: &Sources, test: &Command) -> bool {
+    let text_of =
+        |at: usize| test.words.get(at).map(|word| sources.text(word.text.slice().span()).into_owned());
+    let listing = match words_of_test(test).as_slice() {
+        ["[" | "[[" | "test", "-n", _] => text_of(2),
+        ["[" | "[[" | "test", _] | ["[" | "[[" | "test", _, "-gt" | "-ne", "0"] => text_of(1),
+        ["grep", ..] => test.words.last().map(|last| line_up_to(sources, last.span)),
+        _ => None,
+    };
+    let listing = listing.unwrap_or_default().to_ascii_lowercase();
+    (listing.contains(" ps -")
+        || contains_any(&listing, &["compose", "docker", "podman"]) && listing.contains(" ps "))
+        && !contains_any(&listing, &FOR_FAILED_CONTAINERS)
+}
+
+/// Does `command` run exactly if `test` succeeds?
+fn is_whole_condition(sources: &Sources, test: &Command, command: &Command) -> bool {
     let (Some(test_end), Some(start)) = (test.words.last(), command.words.last()) else { return false };
-    if !command.texts().any(|word| word.trim_end_matches("/*") == subject)
-        || test_end.span.file != start.span.file
-    {
+    if test_end.span.file != start.span.file || start.span.start < test_end.span.end {
         return false;
     }
+    let between = sources.text(Span { start: test_end.span.end, end: start.span.start, ..start.span });
+    let signs = ["&&", "||", "then"].into_iter().filter_map(|sign| Some((between.find(sign)?, sign)));
+    // Commands that only print are not listed, so the branch may have ended before `command`.
+    let is_in_branch = match signs.min() {
+        Some((_, "then")) => !has_word(&between, &["elif", "else", "fi"]),
+        Some((_, "&&")) => {
+            !between.replace("\\\n", "").contains(['\n', ';']) && !script::is_test_command(command)
+        }
+        _ => false,
+    };
+    is_in_branch && !contains_any(&line_up_to(sources, test_end.span), &["!", "&&", "||", "elif"])
+}
 
-    let file = sources.file(test_end.span.file);
-    let line_start = file.lines().get(file.line_of(test_end.span.start)).map_or(0, |start| *start as usize);
-    let before = file.text(line_start..test_end.span.range().start);
-    let between =
-        file.text(test_end.span.range().end..start.span.range().start.max(test_end.span.range().end));
-    let opens_branch = between.contains("then")
-        || between.contains("&&") && script::branches_of(command).len() > script::branches_of(test).len();
-    opens_branch && !between.contains("else") && !contains_any(&before, &["!", "&&", "||", "elif"])
+/// The line on which `word` is, up to the end of that word.
+fn line_up_to(sources: &Sources, word: Span) -> String {
+    let file = sources.file(word.file);
+    let start = file.lines().get(file.line_of(word.start)).copied().unwrap_or(word.start);
+    sources.text(Span { start, ..word }).into_owned()
 }

@@ -9,18 +9,21 @@ use by_name::Runner;
 /// With these options, a task runner reads another file, or only prints the commands.
 const NOT_FOLLOWED: [&str; 6] = ["--dry-run", "--prefix", "--workspace", "-f", "-n", "-w"];
 
-/// For a script, or for a target of `$(MAKE)`, that a command in `file` runs.
+/// For a script, or for a target of `$(MAKE)`, that a command in `file` runs in one of these `folders`.
 pub(super) fn of_callee(
     sources: &Sources,
     catalog: &Catalog,
     file: FileId,
     callee: &Callee,
     command: &Command,
+    folders: Vec<String>,
 ) -> Option<Call> {
     match callee {
         Callee::Script(path) => {
             let routine = catalog.find(sources.find(path)?, "")?;
-            Some(Call { routine, kind: CallKind::Command(arguments_of_script(command)) })
+            let written = script::called_script(command)?.as_str();
+            let folder = folders.into_iter().find(|folder| path::join(folder, written) == *path);
+            Some(Call { routine, kind: CallKind::Command(arguments_of_script(command)), folder })
         }
         // `of_task_runner` also follows make into other folders.
         Callee::Target(_) if command.program() == "make" => None,

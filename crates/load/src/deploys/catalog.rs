@@ -120,13 +120,12 @@ impl Catalog {
         let mut calls = Vec::new();
         for name in &routine.needs {
             let needed = self.task(runner.unwrap_or(Runner::Make), &folders, name);
-            calls
-                .extend(needed.map(|at| (routine.place, Call { routine: at, kind: CallKind::Prerequisite })));
+            calls.extend(needed.map(|at| (routine.place, Call::new(at, CallKind::Prerequisite))));
         }
         if by_name::is_yaml(file) {
             let tree = reader.yaml(routine.file);
             for (place, name, kind) in job_order::calls_of(&tree, routine) {
-                calls.extend(self.find(routine.file, name).map(|at| (place, Call { routine: at, kind })));
+                calls.extend(self.find(routine.file, name).map(|at| (place, Call::new(at, kind))));
             }
         }
         calls

@@ -3,16 +3,20 @@
 use std::iter::repeat_n;
 use std::rc::Rc;
 
+use super::branches::Branches;
 use super::context::Context;
-use super::folders::{Container, HostDirectory, RemovedFolder, WorkingDirectory};
-use super::step::{Call, Effect, Found, Start, Step, place_of};
-use super::{branches, calls, docker, expand};
+use super::folders::{Container, RemovedFolder};
+use super::host_path::HostPath;
+use super::step::{Call, Effect, Found, Start, Step, Target, place_of};
+use super::variables::partly_known;
+use super::{branches, calls, docker, expand, topics};
 use crate::platform::kubernetes::commands::Call as ToolCall;
 use crate::shared::compose_calls::{Action, Search};
 use crate::shared::delivery::digest;
 use crate::shared::prelude::*;
 use crate::shared::resolved::{self, ResolvedCommand, path_on_host};
 use crate::shared::routines::Shell;
+use by_name::Runner;
 use knowledge::script::harm;
 use model::commands::Origin;
 use reading::text::HOLE;
@@ -23,7 +27,7 @@ struct Entered {
     /// The number of hosts around the command that enters it.
     depth: usize,
     machine: Vec<String>,
-    project_name: Option<String>,
+    target: Target,
 }
 
 struct StepReader<'r, 'c> {
@@ -32,17 +36,25 @@ struct StepReader<'r, 'c> {
     /// The position of the routine in the catalog.
     routine: usize,
     file: FileId,
+    /// The folder of the repository in which the routine begins, if that is known.
+    folder: Option<&'r str>,
     entered: Option<Entered>,
     steps: Vec<Step>,
 }
 
-/// The steps of the routine at this position of the catalog. `arguments` are those of a script, if they are known.
-pub(super) fn steps_of(cx: &Context<'_>, position: usize, arguments: Option<&[Text]>) -> Vec<Step> {
-    let Some(entry) = cx.catalog.get(position) else { return Vec::new() };
-    let routine = expand::expanded(cx, &entry.routine, arguments);
-    let search = Search::new(&routine, &entry.around, &cx.loader, cx.budget);
-    let mut reader =
-        StepReader { cx, search, routine: position, file: routine.file, entered: None, steps: Vec::new() };
+/// The steps of the routine that `call` runs.
+pub(super) fn steps_of(cx: &Context<'_>, call: &Call) -> Vec<Step> {
+    let Some(entry) = cx.catalog.get(call.routine) else { return Vec::new() };
+    let routine = expand::expanded(cx, &entry.routine, call.arguments());
+    let mut reader = StepReader {
+        cx,
+        search: Search::new(&routine, &entry.around, &cx.loader, cx.budget),
+        routine: call.routine,
+        file: routine.file,
+        folder: call.folder.as_deref().or(folder_of_tasks(cx.reader.sources.name(routine.file))),
+        entered: None,
+        steps: Vec::new(),
+    };
 
     let mut calls = cx.catalog.implicit_calls(cx.reader, &routine).into_iter().peekable();
     for (number, shell) in routine.shells.iter().enumerate() {
@@ -50,23 +62,33 @@ pub(super) fn steps_of(cx: &Context<'_>, position: usize, arguments: Option<&[Te
         let scripts = shell.steps.iter().enumerate().flat_map(|(at, step)| {
             repeat_n((shell.origin != Origin::Target).then_some((number, at)), step.script().commands.len())
         });
-        let mut previous = None;
-        for (script, resolved) in scripts.zip(resolved::commands_of(shell)).take_while(|_| cx.budget.spend(1))
-        {
+        let commands = Vec::from_iter(
+            scripts.map(digest).zip(resolved::commands_of(shell)).take_while(|_| cx.budget.spend(1)),
+        );
+        let branches =
+            Branches::new(&cx.reader.sources, commands.iter().map(|(script, one)| (*script, one.command)));
+        let mut earlier = Vec::new();
+        for (script, resolved) in commands {
             let is_due = |(place, _): &(Span, Call)| {
                 *place == routine.place || place.end <= resolved.command.span.start
             };
             while let Some((place, call)) = calls.next_if(is_due) {
                 reader.add_implicit_call(place, call);
             }
-            reader.add(shell, digest(script), &resolved, previous);
+            reader.add(shell, &resolved, &branches.of(shell, script, resolved.command), &earlier);
             if !resolved.command.delegates {
-                previous = Some(resolved.command);
+                earlier.push(resolved.command);
             }
         }
     }
     calls.for_each(|(place, call)| reader.add_implicit_call(place, call));
     reader.steps
+}
+
+/// A task runner runs its commands in the folder of its file. An included makefile has no folder of its own.
+fn folder_of_tasks(file: &str) -> Option<&str> {
+    let runner = by_name::runner_of(file)?;
+    (runner != Runner::Jenkins && !file.ends_with(".mk")).then(|| path::parent(file))
 }
 
 impl StepReader<'_, '_> {
@@ -79,24 +101,19 @@ impl StepReader<'_, '_> {
             branches: Vec::new(),
             is_conditional: false,
             is_excused: false,
-            project_name: None,
+            target: Target::default(),
+            reset_call: None,
         });
     }
 
-    /// `script` stands for the script that the command is in, and `previous` is the command before it.
-    fn add(
-        &mut self,
-        shell: &Shell,
-        script: u64,
-        resolved: &ResolvedCommand<'_>,
-        previous: Option<&Command>,
-    ) {
+    /// `branches` are those around the command, and `earlier` has the commands before it.
+    fn add(&mut self, shell: &Shell, resolved: &ResolvedCommand<'_>, branches: &[u64], earlier: &[&Command]) {
         let command = resolved.command;
         self.entered.take_if(|entered| command.hosts.len() <= entered.depth);
-        let mut project_name = self.entered.as_ref().and_then(|entered| entered.project_name.clone());
+        let mut target = self.entered.as_ref().map(|entered| entered.target.clone()).unwrap_or_default();
         let found = match &self.entered {
             Some(entered) => self.in_container(resolved, &entered.container),
-            None => self.on_host(shell, resolved, previous, &mut project_name),
+            None => self.on_host(shell, resolved, earlier, &mut target),
         };
 
         for (effect, place) in found {
@@ -121,10 +138,11 @@ impl StepReader<'_, '_> {
                 place,
                 routine: self.routine,
                 machine,
-                branches: branches::of(&self.cx.reader.sources, shell, script, command, previous),
+                branches: branches.to_vec(),
                 is_conditional: resolved.is_conditional,
                 is_excused,
-                project_name: project_name.clone(),
+                target: target.clone(),
+                reset_call: None,
             });
         }
     }
@@ -137,13 +155,13 @@ impl StepReader<'_, '_> {
             && branches::is_in_make_conditional(&self.cx.reader.sources, &entry.routine, place)
     }
 
-    /// For a command outside containers. Sets `project_name` if the command has one.
+    /// For a command outside containers. Sets `target` if the command names a project.
     fn on_host(
         &mut self,
         shell: &Shell,
         resolved: &ResolvedCommand<'_>,
-        previous: Option<&Command>,
-        project_name: &mut Option<String>,
+        earlier: &[&Command],
+        target: &mut Target,
     ) -> Vec<Found> {
         let (cx, command) = (self.cx, resolved.command);
         let mut found = Vec::from_iter(self.start(resolved).map(|start| (start, command.span)));
@@ -155,12 +173,20 @@ impl StepReader<'_, '_> {
         for action in self.search.actions_of(shell, resolved) {
             match action {
                 Action::Compose(call) => {
-                    project_name.clone_from(&call.project_name);
+                    *target = docker::target_of(cx, &call);
                     return docker::of_compose(cx, &call, resolved.bare.arguments);
                 }
                 Action::Run(callee, handover) => {
-                    *project_name = handover.project_name().map(Text::to_string);
-                    let call = calls::of_callee(&cx.reader.sources, cx.catalog, self.file, &callee, command);
+                    target.project_name = handover.project_name().map(Text::to_string);
+                    let folders = self.search.folders(resolved);
+                    let call = calls::of_callee(
+                        &cx.reader.sources,
+                        cx.catalog,
+                        self.file,
+                        &callee,
+                        command,
+                        folders,
+                    );
                     found.extend(call.map(|call| (Effect::Call(call), command.span)));
                 }
             }
@@ -171,13 +197,12 @@ impl StepReader<'_, '_> {
         if command.program() == "trap" && self.may_tear_down(shell, command) {
             found.push((Effect::TearDownLater, command.span));
         }
-        found.extend(docker::of_engine(cx, command, previous));
+        found.extend(docker::of_engine(cx, command, earlier));
         found.extend(self.of_unit(resolved).into_iter().map(|effect| (effect, command.span)));
         found.extend(self.of_topics(command, None));
         for folder in harm::removed_folders(command) {
-            let removed =
-                RemovedFolder::on_host(&cx.reader.sources, folder.slice(), self.directory(resolved));
-            found.extend(removed.map(|removed| (Effect::RemoveFolder(removed), folder.place())));
+            let paths = self.directory(resolved).resolve(&cx.reader.sources, folder.slice());
+            found.push((Effect::RemoveFolder(RemovedFolder::OnHost(paths)), folder.place()));
         }
         found
     }
@@ -187,13 +212,17 @@ impl StepReader<'_, '_> {
         for folder in harm::removed_folders(resolved.command) {
             let path = path_on_host(&resolved.folder.path, folder.as_str());
             let removed = RemovedFolder::in_container(&self.cx.reader.sources, &path, container);
-            found.extend(removed.map(|removed| (Effect::RemoveFolder(removed), folder.place())));
+            found.push((Effect::RemoveFolder(removed), folder.place()));
         }
         found
     }
 
-    fn directory(&self, resolved: &ResolvedCommand<'_>) -> HostDirectory {
-        HostDirectory { path: resolved.folder.path.clone(), candidates: self.search.folders(resolved) }
+    fn directory(&self, resolved: &ResolvedCommand<'_>) -> HostPath {
+        let candidates = match self.folder {
+            Some(folder) => vec![path::join(folder, &resolved.folder.way)],
+            None => self.search.folders(resolved),
+        };
+        HostPath::of_directory(&self.cx.reader.sources, &resolved.folder, candidates)
     }
 
     /// The container in which a command runs another one.
@@ -210,7 +239,7 @@ impl StepReader<'_, '_> {
             container: Container { nodes, volumes, started_in: self.directory(resolved) },
             depth: command.hosts.len(),
             machine: resolved.hosts(),
-            project_name: call.and_then(|call| call.project_name),
+            target: call.map(|call| docker::target_of(self.cx, &call)).unwrap_or_default(),
         })
     }
 
@@ -219,7 +248,7 @@ impl StepReader<'_, '_> {
         let (cx, command) = (self.cx, resolved.command);
         if script::docker_run(command).is_some() || script::starts_server(command) {
             let in_repository = self.search.folders(resolved).into_iter().next()?;
-            let directory = Some(WorkingDirectory { path: resolved.folder.path.clone(), in_repository });
+            let directory = Some(HostPath::of_start(&cx.reader.sources, &resolved.folder, &in_repository));
             let nodes = cx.nodes.started_by(command);
             return Some(Effect::Start(Start { nodes, is_compose: false, project: None, directory }));
         }
@@ -258,13 +287,14 @@ impl StepReader<'_, '_> {
     }
 
     fn of_topics(&self, command: &Command, container: Option<&Container>) -> Option<Found> {
-        if let Some(created) = script::create_topic(command) {
-            return Some((Effect::CreateTopic(created.name?.to_string()), command.span));
+        let sources = &self.cx.reader.sources;
+        if let Some(creation) = topics::creation(sources, command) {
+            return Some((creation, command.span));
         }
         let deleted = script::delete_topic(command)?;
         let nodes = self.cx.nodes.at_address(self.file, &deleted.bootstrap, container.map(|one| &one.nodes));
-        let place = place_of(&self.cx.reader.sources, &deleted.option);
-        Some((Effect::DeleteTopic(deleted.name.to_string(), nodes), place))
+        let place = place_of(sources, &deleted.option);
+        Some((Effect::DeleteTopic(partly_known(sources, deleted.name.slice()), nodes), place))
     }
 
     /// Does a `trap` run `down`, by itself or in a function that it names?

@@ -1,16 +1,16 @@
 //! What the commands of Docker, Podman and Compose do to containers and volumes.
 
 use super::context::Context;
-use super::folders::WorkingDirectory;
-use super::step::{Effect, Found, Start, UnusedVolumes, place_of};
-use super::variables::Reference;
+use super::host_path::HostPath;
+use super::step::{Effect, Found, Start, Target, UnusedVolumes, place_of};
+use super::variables::{name_and_default, partly_known};
 use crate::shared::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::resolved::BareCommand;
 use model::deploy::Project;
 use model::project_name::ProjectName;
 use reading::text::{HOLE, Holes as _};
-use script::Word;
+use script::{Input, Word};
 
 /// The options of the verbs in this file whose value is the next word.
 const WITH_VALUE: [&str; 5] = ["--filter", "--rmi", "--time", "--timeout", "-t"];
@@ -60,7 +60,7 @@ impl<'c> Arguments<'c> {
         let mut selected = UnusedVolumes::default();
         for filter in self.filters().into_iter().filter(|filter| *filter != "dangling=true") {
             match filter.strip_prefix("name=") {
-                Some(part) => part.clone_into(&mut selected.part_of_name),
+                Some(part) => selected.parts_of_name.push(part.to_owned()),
                 None => {
                     selected.project =
                         Some(filter.strip_prefix("label=com.docker.compose.project=")?.to_owned())
@@ -68,6 +68,23 @@ impl<'c> Arguments<'c> {
             }
         }
         Some(selected)
+    }
+}
+
+pub(super) fn target_of(cx: &Context<'_>, call: &ComposeCall) -> Target {
+    let arguments = Arguments(&call.arguments);
+    let has_unknown_service = matches!(call.verb.as_str(), "down" | "kill" | "rm" | "stop")
+        && arguments.names().is_empty()
+        && !arguments.operands().is_empty();
+    let overlays = call.command.files.get(1..).unwrap_or_default();
+    Target {
+        project_name: call.project_name.clone(),
+        guessed_nodes: if has_unknown_service {
+            cx.nodes.all.clone()
+        } else {
+            cx.nodes.with_other_name(call)
+        },
+        is_for_development: by_name::is_for_development(&overlays.join(" ")),
     }
 }
 
@@ -82,10 +99,10 @@ pub(super) fn of_compose(cx: &Context<'_>, call: &ComposeCall, words: &[Word]) -
     let mut found = Vec::new();
     match call.verb.as_str() {
         "deploy" | "restart" | "start" | "up" => {
-            let directory = cx.nodes.folder_of(call).map(|folder| WorkingDirectory {
-                path: call.folder.path.clone(),
-                in_repository: folder.to_owned(),
-            });
+            let directory = cx
+                .nodes
+                .folder_of(call)
+                .map(|folder| HostPath::of_start(&cx.reader.sources, &call.folder, folder));
             let project = project_of(&cx.reader.sources, call, words);
             found.push((Effect::Start(Start { nodes, is_compose: true, project, directory }), place));
             if call.arguments.iter().any(|word| starts_with_any(word.text.as_str(), &FOR_TESTS)) {
@@ -121,37 +138,30 @@ fn project_of(sources: &Sources, call: &ComposeCall, words: &[Word]) -> Option<P
     let written =
         values.chain(call.handover.project_name().map(Text::slice)).find(|value| value.as_str() == wanted)?;
 
-    let (mut name, mut variables) = (String::new(), Vec::new());
-    for (at, sign) in written.as_str().char_indices() {
-        if sign != HOLE {
-            name.push(sign);
-            continue;
-        }
-        match Reference::of(sources, written.range(at..at + sign.len_utf8()))? {
-            Reference { name: variable, default: Some(default) } => {
-                name.push_str(&default);
-                variables.push(format!("{variable}:-"));
-            }
-            Reference { name: variable, default: None } => {
-                name.push_str(&format!("${{{variable}}}"));
-                variables.push(variable);
-            }
-        }
+    let parts = partly_known(sources, written);
+    let (mut name, mut variables) = (parts.text, Vec::new());
+    for reference in &parts.references {
+        let (variable, default) = name_and_default(reference)?;
+        name = name.replacen(HOLE, default.unwrap_or(reference), 1);
+        variables.push(format!("{variable}{}", if default.is_some() { ":-" } else { "" }));
     }
     Some(Project::Named { name, variables })
 }
 
-/// For `docker` or `podman` itself. `listing` is the command before it, whose output may be its unknown operand.
-pub(super) fn of_engine(cx: &Context<'_>, command: &Command, listing: Option<&Command>) -> Vec<Found> {
+/// For `docker` or `podman` itself. The output of the `earlier` commands may be its unknown operand.
+pub(super) fn of_engine(cx: &Context<'_>, command: &Command, earlier: &[&Command]) -> Vec<Found> {
     let Some((verb, place, arguments)) = verb_of(command) else { return Vec::new() };
     let operands = arguments.operands();
     let is_given_list = operands.iter().all(|word| word.text.slice().is_all_hole());
+    let (listing, pattern) = listing_and_pattern(earlier);
     let listing =
         listing.filter(|listing| is_given_list && (operands.is_empty() || listing.is_substituted()));
     let listing = listing.and_then(verb_of);
     let file = command.span.file;
     let containers = || match &listing {
-        Some((verb, _, options)) if verb == "ps" && options.filters().is_empty() => cx.nodes.all.clone(),
+        Some((verb, _, options)) if verb == "ps" && pattern.is_none() && options.filters().is_empty() => {
+            cx.nodes.all.clone()
+        }
         _ => cx.nodes.in_containers(file, &arguments.names()),
     };
     let prune = |has_all: bool| {
@@ -181,7 +191,10 @@ pub(super) fn of_engine(cx: &Context<'_>, command: &Command, listing: Option<&Co
         "volume prune" => effects.extend(prune(arguments.switch("all", 'a').is_some())),
         "volume remove" | "volume rm" => match &listing {
             Some((verb, _, options)) if verb == "volume ls" => {
-                effects.extend(options.selected_volumes().map(Effect::RemoveUnusedVolumes));
+                effects.extend(options.selected_volumes().map(|mut selected| {
+                    selected.parts_of_name.extend(pattern.map(str::to_owned));
+                    Effect::RemoveUnusedVolumes(selected)
+                }));
             }
             _ => {
                 let removal = |word: &&Word| {
@@ -193,6 +206,17 @@ pub(super) fn of_engine(cx: &Context<'_>, command: &Command, listing: Option<&Co
         _ => {}
     }
     effects.into_iter().map(|effect| (effect, place)).collect()
+}
+
+/// The last of these commands. If that is `grep PATTERN` in a pipe, the command before it, and the pattern.
+fn listing_and_pattern<'c>(commands: &[&'c Command]) -> (Option<&'c Command>, Option<&'c str>) {
+    if let [.., listing, filter] = commands
+        && matches!(filter.input, Some(Input::Pipe))
+        && let ["grep", pattern] = Vec::from_iter(filter.texts()).as_slice()
+    {
+        return (Some(listing), Some(pattern));
+    }
+    (commands.last().copied(), None)
 }
 
 /// The verb of a call of Docker or Podman, such as `stop` or `volume rm`, with its place and its arguments.

@@ -55,6 +55,12 @@ pub(super) fn is_on_hosted_runner(tree: &Tree, routine: &Routine) -> bool {
     Job::of(tree, routine).is_some_and(|job| has_own_docker(tree, job.node))
 }
 
+/// The `environment` to which a job of GitHub or GitLab deploys.
+pub(super) fn environment<'t>(tree: &'t Tree, routine: &Routine) -> Option<&'t str> {
+    let value = Job::of(tree, routine)?.get("environment")?;
+    tree.str(at(tree, value, &["name"]).unwrap_or(value))
+}
+
 impl<'t> Job<'t> {
     fn of(tree: &'t Tree, routine: &Routine) -> Option<Job<'t>> {
         let job = tree.documents().iter().find_map(|&root| {

@@ -16,6 +16,7 @@ mod context;
 mod docker;
 mod expand;
 mod folders;
+mod host_path;
 mod jenkinsfile;
 mod job_order;
 mod nodes;
@@ -24,6 +25,7 @@ mod sequence;
 mod services;
 mod step;
 mod task_files;
+mod topics;
 mod trials;
 mod variables;
 

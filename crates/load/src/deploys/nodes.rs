@@ -7,8 +7,10 @@ use crate::shared::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::signs::names_server;
 use model::project_name::ProjectName;
+use model::stage::Stages;
 use model::{EndpointKind, Platform};
 use reading::budget::Budget;
+use reading::compose::{Start, is_default_file};
 
 /// Sorted.
 pub(super) type Nodes = Rc<[NodeRef]>;
@@ -88,16 +90,45 @@ impl<'m> NodeIndex<'m> {
 
     /// The nodes of the project that a call of Compose is for: those with one of these `services`, or all if it names none.
     pub(super) fn of_project(&self, call: &ComposeCall, services: &[&str]) -> Nodes {
+        let is_named = |node: &&Node| {
+            self.model.process_of(node).is_some_and(|process| services.contains(&process.name.as_str()))
+        };
+        sorted(self.in_all_stages(call).filter(|node| services.is_empty() || is_named(node)))
+    }
+
+    fn in_all_stages(&self, call: &ComposeCall) -> impl Iterator<Item = &'m Node> {
         // What is copied to a folder on a host says more than the name of that folder.
         let files = match self.on_hosts.get(&call.handover.place) {
             Some(files) => files.clone(),
             None => Vec::from_iter(self.projects.locate(call).map(|(first, _)| first)),
         };
-        let is_named = |node: &&Node| {
-            self.model.process_of(node).is_some_and(|process| services.contains(&process.name.as_str()))
+        files.into_iter().filter_map(|first| self.by_project.get(&first)).flatten().copied()
+    }
+
+    /// The nodes of the stages that have another project name than the stage whose files a call of Compose uses.
+    pub(super) fn with_other_name(&self, call: &ComposeCall) -> Nodes {
+        let is_in_own_stage = |node: &&Node| {
+            let starts = node.process.and_then(|at| Stages::of(self.model).starts.get(&at.deployment));
+            let mut starts = starts.into_iter().flat_map(|starts| &starts.all);
+            starts.any(|start| self.budget.spend(1) && self.has_files_of(call, start))
         };
-        let nodes = files.iter().filter_map(|first| self.by_project.get(first)).flatten().copied();
-        sorted(nodes.filter(|node| services.is_empty() || is_named(node)))
+        let name = |node: &Node| ProjectName::likeliest(self.model, node);
+        let own_names = distinct(self.in_all_stages(call).filter(is_in_own_stage).map(name));
+        if own_names.is_empty() || call.project_name.is_some() {
+            return Nodes::default();
+        }
+        sorted(self.in_all_stages(call).filter(|node| !own_names.contains(&name(node))))
+    }
+
+    fn has_files_of(&self, call: &ComposeCall, start: &Start) -> bool {
+        let mut files = start.files.iter().map(|file| self.sources.name(*file));
+        match call.command.files.as_slice() {
+            [] => files.all(|file| is_default_file(path::file_name(file))),
+            named => {
+                named.len() == start.files.len()
+                    && named.iter().zip(files).all(|(written, file)| script::may_be_same(written, file))
+            }
+        }
     }
 
     /// The folder of the repository in which a call of Compose runs.

@@ -6,13 +6,14 @@
 use super::context::Context;
 use super::nodes::Nodes;
 use super::step::{Effect, Start, Step, UnusedVolumes};
-use super::trials;
+use super::{topics, trials};
 use crate::shared::prelude::*;
 use crate::shared::routines::{Purpose, Routine};
 use model::deploy::{self, Deploy, Removal, Removed};
 use model::project_name::ProjectName;
 use model::storage::disks::{DataDir, Disk};
-use reading::text::{HOLE, fits};
+use model::storage::partly_known::PartlyKnown;
+use reading::text::HOLE;
 
 /// What comparing two commands costs, in steps of the budget.
 const STEPS_PER_COMPARISON: usize = 20;
@@ -49,9 +50,17 @@ impl<'s> NodeSteps<'s> {
                 return None;
             }
             let Some((data, start)) = self.removed_by(at, step, &starts, &dirs) else { continue };
+            // Of a command that may be meant for other containers, only `down -v` is reported.
+            let is_guess =
+                self.is_guessed(step) || starts.get(start).is_some_and(|one| self.is_guessed(one.step));
+            if is_guess && data != Removed::ProjectVolumes {
+                continue;
+            }
             removals.push(Removal {
                 place: step.place,
                 routine: self.cx.catalog.get(step.routine)?.routine.key(sources),
+                reset_call: step.reset_call.map(|call| first_line(sources, call)),
+                is_guess: is_guess && routine.purpose != Purpose::Deploy,
                 data,
                 branch: (step.is_conditional && !step.branches.is_empty()).then_some(start),
             });
@@ -59,7 +68,8 @@ impl<'s> NodeSteps<'s> {
 
         let is_on_runner = starts.iter().all(|start| start.step.machine.is_empty());
         let is_trial = routine.purpose != Purpose::Deploy
-            && (trials::has_trial_name(sources, routine)
+            && (trials::has_trial_name(self.cx.reader, routine)
+                || starts.iter().all(|start| start.step.target.is_for_development)
                 || is_on_runner && trials::has_temporary_runner(self.cx.reader, routine)
                 || self.may_end_stopped());
         let starts = starts
@@ -70,6 +80,10 @@ impl<'s> NodeSteps<'s> {
 
     fn is_among(&self, nodes: &Nodes) -> bool {
         nodes.binary_search(&self.node.at).is_ok()
+    }
+
+    fn is_guessed(&self, step: &Step) -> bool {
+        self.is_among(&step.target.guessed_nodes)
     }
 
     fn starts(&self) -> Vec<NodeStart<'s>> {
@@ -126,7 +140,7 @@ impl<'s> NodeSteps<'s> {
             let without_start = (starts.is_empty() && step.branches.is_empty()).then_some(0);
             let start = starts.iter().position(is_together).or(without_start)?;
             return (self.is_among(nodes) && !step.is_excused && !self.is_scratch_topic(name))
-                .then(|| (Removed::Topic(name.clone()), start));
+                .then(|| (Removed::Topic(name.text.clone()), start));
         }
 
         // A deletion with a branch of its own only runs on request, as for an option `--reset`.
@@ -135,8 +149,12 @@ impl<'s> NodeSteps<'s> {
                 && (step.runs_with(start.step) && !step.is_excused
                     || self.cx.in_blocks.are_together(step, start.step))
         };
-        let mut later = starts.iter().enumerate().filter(|(_, start)| precedes(start));
-        later.find_map(|(position, start)| {
+        let (guessed, certain): (Vec<_>, Vec<_>) = starts
+            .iter()
+            .enumerate()
+            .filter(|(_, start)| precedes(start))
+            .partition(|(_, start)| self.is_guessed(start.step));
+        certain.into_iter().chain(guessed).find_map(|(position, start)| {
             let mut lasting = dirs.iter().filter(|dir| dir.lasts());
             Some((lasting.find_map(|dir| self.removed_from(dir, at, step, start))?, position))
         })
@@ -166,15 +184,14 @@ impl<'s> NodeSteps<'s> {
                 let is_named = *written == name || self.key_in_project(dir).is_some_and(has_unknown_project);
                 (is_named && *written != HOLE.to_string()).then_some(Removed::Volume(name))
             }
-            Effect::RemoveUnusedVolumes(UnusedVolumes { project, part_of_name, is_kept_by_new_engines }) => {
+            Effect::RemoveUnusedVolumes(UnusedVolumes { project, parts_of_name, is_kept_by_new_engines }) => {
                 let name = self.volume_name(dir, start)?;
                 let is_selected = project.is_none()
                     || project.as_deref() == self.project_name(start) && self.is_in_own_volume(dir);
-                (is_selected && name.contains(part_of_name) && self.has_no_container(at, step, start))
-                    .then_some(Removed::UnusedVolume {
-                        name,
-                        is_kept_by_new_engines: *is_kept_by_new_engines,
-                    })
+                let has_parts = parts_of_name.iter().all(|part| format!("^{name}$").contains(part));
+                (is_selected && has_parts && self.has_no_container(at, step, start)).then_some(
+                    Removed::UnusedVolume { name, is_kept_by_new_engines: *is_kept_by_new_engines },
+                )
             }
             Effect::RemoveFolder(folder) => {
                 let is_removed = self.is_same_project(step, start)
@@ -186,16 +203,16 @@ impl<'s> NodeSteps<'s> {
     }
 
     fn project_name<'n>(&'n self, start: &NodeStart<'n>) -> Option<&'n str> {
-        let own = start.step.project_name.as_deref().filter(|_| start.start.is_compose);
+        let own = start.step.target.project_name.as_deref().filter(|_| start.start.is_compose);
         own.or_else(|| ProjectName::likeliest(self.cx.model, self.node))
     }
 
     /// False if the step runs Compose for another copy of the project than `start` does.
     fn is_same_project(&self, step: &Step, start: &NodeStart<'_>) -> bool {
-        match (&step.project_name, &*step.effect) {
+        match (&step.target.project_name, &*step.effect) {
             (Some(name), _) => Some(name.as_str()) == self.project_name(start),
             (None, Effect::RemoveProjectVolumes(_)) => {
-                start.step.project_name.is_none() || !start.start.is_compose
+                start.step.target.project_name.is_none() || !start.start.is_compose
             }
             (None, _) => true,
         }
@@ -232,7 +249,9 @@ impl<'s> NodeSteps<'s> {
     fn has_no_container(&self, at: usize, prune: &Step, start: &NodeStart<'_>) -> bool {
         let (mut is_stopped, mut is_removed) = (false, false);
         for step in self.steps.iter().take(at).take_while(|_| self.cx.budget.spend(1)) {
-            if step.machine != prune.machine || !step.runs_with(prune) || !self.is_same_project(step, start) {
+            let is_for_node =
+                step.machine == prune.machine && self.is_same_project(step, start) && !self.is_guessed(step);
+            if !is_for_node || !step.runs_with(prune) {
                 continue;
             }
             match &*step.effect {
@@ -248,26 +267,14 @@ impl<'s> NodeSteps<'s> {
         is_removed
     }
 
-    fn is_scratch_topic(&self, name: &str) -> bool {
+    fn is_scratch_topic(&self, name: &PartlyKnown) -> bool {
         let steps = self.steps.iter().take_while(|_| self.cx.budget.spend(1));
-        is_scratch_topic(name, steps.map(|step| &*step.effect))
+        topics::is_scratch_topic(name, steps.map(|step| &*step.effect))
     }
 }
 
-/// Do these effects create the topic and then delete it, as a smoke test does? The test may also delete its leftovers first.
-pub(super) fn is_scratch_topic<'e>(name: &str, effects: impl Iterator<Item = &'e Effect>) -> bool {
-    // `--topic` takes a regular expression. One that matches every topic deletes more than the created one.
-    let pattern = name.replace(".*", &HOLE.to_string());
-    let is_specific = pattern.chars().any(|sign| sign != HOLE);
-    let mut is_created = false;
-    for effect in effects {
-        match effect {
-            Effect::CreateTopic(created) => {
-                is_created |= created == name || is_specific && fits(&pattern, created)
-            }
-            Effect::DeleteTopic(deleted, _) if is_created && deleted == name => return true,
-            _ => {}
-        }
-    }
-    false
+/// The place of a prerequisite is its whole target, but the first line names it.
+fn first_line(sources: &Sources, place: Span) -> Span {
+    let length = sources.text(place).lines().next().map_or(0, str::len);
+    Span::new(place.file, place.range().start..place.range().end.min(place.range().start + length))
 }

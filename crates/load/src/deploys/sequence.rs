@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::commands::steps_of;
 use super::context::Context;
-use super::step::{CallKind, Effect, Step};
+use super::step::{Call, CallKind, Effect, Step};
 use super::trials;
 use crate::shared::delivery::digest;
 use crate::shared::prelude::*;
@@ -16,8 +16,15 @@ const MOST_CALLS: usize = 16;
 /// What copying a step costs, in steps of the budget.
 const STEPS_PER_COPY: usize = 10;
 
-/// The position of a routine in the catalog, and the arguments that it gets, each with its place.
-type Key = (usize, Option<Vec<(String, Span)>>);
+/// What the steps of a routine depend on.
+#[derive(PartialEq, Eq, Hash)]
+struct Key {
+    /// Its position in the catalog.
+    routine: usize,
+    /// Each with its place.
+    arguments: Option<Vec<(String, Span)>>,
+    folder: Option<String>,
+}
 
 pub(super) struct Sequences<'s> {
     cx: &'s Context<'s>,
@@ -62,8 +69,7 @@ impl<'s> Sequences<'s> {
         for job in self.cx.catalog.earlier_jobs(self.cx.reader, routine) {
             let mut steps = self.with_calls(job);
             // A job that starts a cluster itself, such as a build or a deploy to staging, is reported by itself.
-            let is_reset = self.cx.catalog.get(job).is_some_and(|one| one.routine.purpose == Purpose::Reset);
-            if !is_reset && has_start(&steps) {
+            if !self.is_reset(job) && has_start(&steps) {
                 steps.retain(|step| !step.effect.deletes_data());
             }
             sequence.extend(steps);
@@ -79,7 +85,7 @@ impl<'s> Sequences<'s> {
     }
 
     fn with_calls(&mut self, routine: usize) -> Vec<Step> {
-        let mut open = vec![self.frame(routine, None, None)];
+        let mut open = vec![self.frame(&Call::without_arguments(routine), None)];
         let (mut sequence, mut calls) = (Vec::new(), HashMap::from_iter([(routine, 1)]));
 
         while let Some(frame) = open.last_mut() {
@@ -94,22 +100,26 @@ impl<'s> Sequences<'s> {
             };
 
             let count = calls.entry(call.routine).or_default();
-            let (arguments, limit) = match &call.kind {
-                CallKind::Command(arguments) => (arguments.as_deref(), MOST_CALLS),
-                CallKind::Prerequisite => (None, 1),
-            };
+            let limit = if matches!(call.kind, CallKind::Prerequisite) { 1 } else { MOST_CALLS };
             if *count < limit {
                 *count += 1;
-                open.push(self.frame(call.routine, arguments, Some(step.clone())));
+                let reset_call = step.reset_call.or(self.is_reset(call.routine).then_some(step.place));
+                open.push(self.frame(call, Some(Step { reset_call, ..step.clone() })));
             }
         }
         sequence
     }
 
-    fn frame(&mut self, routine: usize, arguments: Option<&[Text]>, caller: Option<Step>) -> Frame {
-        let written = arguments.map(|all| all.iter().map(|one| (one.to_string(), one.span())).collect());
-        let steps = self.own_steps.entry((routine, written));
-        let steps = Rc::clone(steps.or_insert_with(|| steps_of(self.cx, routine, arguments).into()));
+    fn is_reset(&self, routine: usize) -> bool {
+        self.cx.catalog.get(routine).is_some_and(|one| one.routine.purpose == Purpose::Reset)
+    }
+
+    fn frame(&mut self, call: &Call, caller: Option<Step>) -> Frame {
+        let arguments =
+            call.arguments().map(|all| all.iter().map(|one| (one.to_string(), one.span())).collect());
+        let steps =
+            self.own_steps.entry(Key { routine: call.routine, arguments, folder: call.folder.clone() });
+        let steps = Rc::clone(steps.or_insert_with(|| steps_of(self.cx, call).into()));
         self.frames += 1;
         Frame { steps, next: 0, caller, number: self.frames }
     }
@@ -126,7 +136,9 @@ impl Frame {
             step.branches.splice(0..0, caller.branches.iter().copied());
             step.is_conditional |= caller.is_conditional;
             step.is_excused |= caller.is_excused;
-            step.project_name = step.project_name.or_else(|| caller.project_name.clone());
+            step.target.project_name =
+                step.target.project_name.or_else(|| caller.target.project_name.clone());
+            step.reset_call = caller.reset_call;
         }
         Some(step)
     }

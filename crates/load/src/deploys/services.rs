@@ -1,8 +1,9 @@
 //! The Compose services and Kubernetes jobs that delete a topic. Applying the files runs them.
 
 use super::nodes::Nodes;
-use super::removals::is_scratch_topic;
 use super::step::Effect;
+use super::topics::{self, is_scratch_topic};
+use super::variables::partly_known;
 use crate::shared::prelude::*;
 use crate::shared::routines::Purpose;
 use model::Resolved;
@@ -19,14 +20,21 @@ pub(super) fn deleting_topics(sources: &Sources, model: &Model) -> Vec<(NodeRef,
             continue;
         }
 
-        let (effects, places): (Vec<_>, Vec<_>) = topic_commands(model, at, process).into_iter().unzip();
+        let (effects, places): (Vec<_>, Vec<_>) =
+            topic_commands(sources, model, at, process).into_iter().unzip();
         let mut by_node: HashMap<NodeRef, Vec<Removal>> = HashMap::default();
         let routine = || format!("{} {}", sources.name(process.file), process.name);
         for (effect, place) in effects.iter().zip(places) {
             let Effect::DeleteTopic(name, nodes) = effect else { continue };
             for node in nodes.iter().filter(|_| !is_scratch_topic(name, effects.iter())) {
-                let removal =
-                    Removal { place, routine: routine(), data: Removed::Topic(name.clone()), branch: None };
+                let removal = Removal {
+                    place,
+                    routine: routine(),
+                    reset_call: None,
+                    is_guess: false,
+                    data: Removed::Topic(name.text.clone()),
+                    branch: None,
+                };
                 by_node.entry(*node).or_default().push(removal);
             }
         }
@@ -38,17 +46,22 @@ pub(super) fn deleting_topics(sources: &Sources, model: &Model) -> Vec<(NodeRef,
 }
 
 /// The commands that create a topic, and those that always delete one.
-fn topic_commands(model: &Model, at: ProcessRef, process: &Process) -> Vec<(Effect, Span)> {
+fn topic_commands(
+    sources: &Sources,
+    model: &Model,
+    at: ProcessRef,
+    process: &Process,
+) -> Vec<(Effect, Span)> {
     let mut found = Vec::new();
     for command in &Started::of(process).whole.script.commands {
-        if let Some(name) = script::create_topic(command).and_then(|created| created.name) {
-            found.push((Effect::CreateTopic(name.to_string()), command.span));
+        if let Some(creation) = topics::creation(sources, command) {
+            found.push((creation, command.span));
         } else if let Some(deleted) = script::delete_topic(command)
             && script::branches_of(command).is_empty()
         {
             let nodes = reached_from(model, at, &deleted.bootstrap);
             found.push((
-                Effect::DeleteTopic(deleted.name.to_string(), nodes),
+                Effect::DeleteTopic(partly_known(sources, deleted.name.slice()), nodes),
                 deleted.option.text.slice().span(),
             ));
         }

@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
-use super::folders::{RemovedFolder, WorkingDirectory};
+use super::folders::RemovedFolder;
+use super::host_path::HostPath;
 use super::nodes::Nodes;
 use crate::shared::prelude::*;
 use model::deploy::Project;
+use model::storage::partly_known::PartlyKnown;
 
 /// An effect, and the word to point at.
 pub(super) type Found = (Effect, Span);
@@ -25,8 +27,20 @@ pub(super) struct Step {
     pub(super) is_conditional: bool,
     /// What it deletes is no concern of a deploy: it is in a test stage, or only runs on request.
     pub(super) is_excused: bool,
+    pub(super) target: Target,
+    /// The outermost call of a routine with a name such as `reset` that leads to it.
+    pub(super) reset_call: Option<Span>,
+}
+
+/// What a command says about the Compose project that it is for.
+#[derive(Clone, Default)]
+pub(super) struct Target {
     /// `-p` or `COMPOSE_PROJECT_NAME`, for Compose and for a call of another routine. It may have holes.
     pub(super) project_name: Option<String>,
+    /// The nodes that it may leave alone, because it names an unknown service, or files that give the project another name.
+    pub(super) guessed_nodes: Nodes,
+    /// Its overlays are for development, tests or CI.
+    pub(super) is_for_development: bool,
 }
 
 pub(super) enum Effect {
@@ -43,8 +57,8 @@ pub(super) enum Effect {
     RemoveVolume(String),
     RemoveUnusedVolumes(UnusedVolumes),
     RemoveFolder(RemovedFolder),
-    CreateTopic(String),
-    DeleteTopic(String, Nodes),
+    CreateTopic(PartlyKnown),
+    DeleteTopic(PartlyKnown, Nodes),
     /// A sign that the cluster is thrown away in the end, such as a trap with `down`.
     TearDownLater,
     Call(Call),
@@ -55,15 +69,15 @@ pub(super) struct Start {
     pub(super) is_compose: bool,
     pub(super) project: Option<Project>,
     /// Only known for a command that mounts relative paths.
-    pub(super) directory: Option<WorkingDirectory>,
+    pub(super) directory: Option<HostPath>,
 }
 
 #[derive(Default)]
 pub(super) struct UnusedVolumes {
     /// A filter selects the volumes of this Compose project.
     pub(super) project: Option<String>,
-    /// A filter selects the volumes whose names contain this text.
-    pub(super) part_of_name: String,
+    /// Filters select the volumes whose names contain these texts. `^` and `$` stand for the ends of a name.
+    pub(super) parts_of_name: Vec<String>,
     /// See [`model::deploy::Removed::UnusedVolume`].
     pub(super) is_kept_by_new_engines: bool,
 }
@@ -74,6 +88,8 @@ pub(super) struct Call {
     /// Its position in the catalog.
     pub(super) routine: usize,
     pub(super) kind: CallKind,
+    /// The folder of the repository in which it runs, if the path of its script shows that.
+    pub(super) folder: Option<String>,
 }
 
 #[derive(Clone)]
@@ -85,8 +101,19 @@ pub(super) enum CallKind {
 }
 
 impl Call {
+    pub(super) fn new(routine: usize, kind: CallKind) -> Call {
+        Call { routine, kind, folder: None }
+    }
+
     pub(super) fn without_arguments(routine: usize) -> Call {
-        Call { routine, kind: CallKind::Command(None) }
+        Call::new(routine, CallKind::Command(None))
+    }
+
+    pub(super) fn arguments(&self) -> Option<&[Text]> {
+        match &self.kind {
+            CallKind::Command(arguments) => arguments.as_deref(),
+            CallKind::Prerequisite => None,
+        }
     }
 }
 

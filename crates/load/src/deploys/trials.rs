@@ -5,9 +5,34 @@ use crate::shared::prelude::*;
 use crate::shared::routines::{Routine, has_word};
 use model::commands::Origin;
 
-/// The names that promise an empty cluster, or one on a developer's machine.
-const NAMES: [&str; 10] =
-    ["clear", "delete", "dev", "erase", "example", "local", "prune", "recreate", "remove", "scratch"];
+/// The words that promise an empty cluster.
+const FOR_EMPTY_CLUSTERS: [&str; 9] =
+    ["clear", "delete", "erase", "prune", "reinit", "remove", "reseed", "restore", "scratch"];
+
+/// The words for tests and resets that also count at the start or the end of a longer word, as in `resetdb` or `loadtest`.
+const STEMS: [&str; 8] = ["bench", "clean", "purge", "reset", "smoke", "test", "tests", "wipe"];
+
+/// Words that have one of the [`STEMS`] by chance.
+const WITHOUT_STEM: [&str; 6] = ["attest", "contest", "fastest", "latest", "preset", "workbench"];
+
+/// The folders for load tests.
+const FOR_LOAD_TESTS: [&str; 5] = ["bench", "benchmark", "benchmarks", "loadtest", "perf"];
+
+/// The words that suggest a check, or a cluster on a developer's machine. A sign of production overrules them.
+const FOR_TRIALS: [&str; 12] = [
+    "check",
+    "ci",
+    "coverage",
+    "demo",
+    "dev",
+    "example",
+    "lint",
+    "local",
+    "perf",
+    "quickstart",
+    "recreate",
+    "verify",
+];
 
 /// A pipeline with one of these words has runners whose containers end with the job.
 const TEMPORARY_RUNNERS: [&str; 5] = ["dind", "macos-", "matrix.os", "vmImage", "windows-"];
@@ -15,11 +40,46 @@ const TEMPORARY_RUNNERS: [&str; 5] = ["dind", "macos-", "matrix.os", "vmImage", 
 /// The same for the path of a pipeline.
 const HOSTED_SERVICES: [&str; 3] = [".circleci/", ".travis", "bitbucket-pipelines"];
 
-pub(super) fn has_trial_name(sources: &Sources, routine: &Routine) -> bool {
-    let file = sources.name(routine.file);
-    let name = if routine.name.is_empty() { path::file_name(file) } else { &routine.name };
+pub(super) fn has_trial_name(reader: &Reader<'_>, routine: &Routine) -> bool {
+    let file = reader.sources.name(routine.file);
+    // All jobs of GitLab are in `.gitlab-ci.yml`, so the name of a file only counts for a whole script.
+    let name = split_camel_case(if routine.name.is_empty() { path::file_name(file) } else { &routine.name });
     let folder = path::file_name(path::parent(file));
-    routine.is_trial(sources) || has_word(name, &NAMES) || by_name::is_for_tests(folder)
+    let is_in_tests = by_name::is_for_tests(folder) || FOR_LOAD_TESTS.contains(&folder);
+    if is_in_tests || has_word(&name, &FOR_EMPTY_CLUSTERS) || has_stem(&name) {
+        return true;
+    }
+    // `build-and-run.sh` is how many projects deploy.
+    let is_build = has_word(&name, &["build"]) && !has_word(&name, &["restart", "run", "start", "up"]);
+    (is_build || has_word(&name, &FOR_TRIALS))
+        && !by_name::is_clearly_production(&name)
+        && !has_lasting_environment(reader, routine)
+}
+
+/// `reset kafka` for `resetKafka`.
+fn split_camel_case(name: &str) -> String {
+    let (mut words, mut follows_lower_case) = (String::new(), false);
+    for letter in name.chars() {
+        if follows_lower_case && letter.is_ascii_uppercase() {
+            words.push(' ');
+        }
+        words.push(letter.to_ascii_lowercase());
+        follows_lower_case = letter.is_ascii_lowercase();
+    }
+    words
+}
+
+fn has_stem(name: &str) -> bool {
+    let mut words =
+        name.split(|c: char| !c.is_ascii_alphabetic()).filter(|word| !WITHOUT_STEM.contains(word));
+    words.any(|word| starts_with_any(word, &STEMS) || ends_with_any(word, &STEMS))
+}
+
+/// Does a job deploy to an `environment` that is not for development or tests?
+fn has_lasting_environment(reader: &Reader<'_>, routine: &Routine) -> bool {
+    by_name::is_yaml(reader.sources.name(routine.file))
+        && job_order::environment(&reader.yaml(routine.file), routine)
+            .is_some_and(|name| !by_name::is_for_development(name))
 }
 
 pub(super) fn has_temporary_runner(reader: &Reader<'_>, routine: &Routine) -> bool {

@@ -331,7 +331,11 @@ impl Steps<'_> {
             for (key, value) in pairs.iter().rev().filter(|(_, value)| tree.str(*value).is_none()) {
                 open.push((*value, shell.under(tree.str(*key).unwrap_or_default())));
             }
-            let steps = Vec::from_iter(pairs.iter().filter_map(|(key, value)| self.at(*key, *value)));
+            // GitLab runs `before_script` first, wherever it is written.
+            let (first, rest): (Vec<_>, Vec<_>) =
+                pairs.iter().copied().partition(|(key, _)| tree.str(*key) == Some("before_script"));
+            let steps =
+                Vec::from_iter(first.into_iter().chain(rest).filter_map(|(key, value)| self.at(key, value)));
             if !steps.is_empty() {
                 shells.push(Shell { steps, ..shell });
             }

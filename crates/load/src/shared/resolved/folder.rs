@@ -15,6 +15,8 @@ pub(crate) struct Folder {
     pub(crate) way: String,
     /// The way begins at such an unknown folder.
     pub(crate) is_guessed: bool,
+    /// Where that unknown folder is written, if a `cd` names it.
+    pub(crate) unknown_start: Option<Span>,
     /// A `cd` on the way may not run.
     pub(crate) is_conditional: bool,
     /// Where the argument of the last `cd` is written.

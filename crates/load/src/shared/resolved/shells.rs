@@ -200,6 +200,10 @@ impl Session {
         let mut folder = self.folder.enter(written);
         folder.is_conditional |= cd.is_conditional;
         folder.place = cd.words.last().map(|word| word.text.span());
+        if written.starts_with(HOLE) {
+            folder.unknown_start =
+                cd.words.last().map(|word| word.text.slice().range(0..HOLE.len_utf8()).span());
+        }
         if is_other_branch && is_on_host(written) {
             // The folder names the project, and either branch may run.
             folder.path = self.folder.enter(&HOLE.to_string()).path;

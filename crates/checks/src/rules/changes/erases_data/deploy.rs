@@ -8,6 +8,10 @@ use model::handling::Handling;
 
 const LOST: &str = "Its topics, messages and committed offsets are lost.";
 
+const CALLS_RESET: &str = "Each deploy then loses messages. It calls a script or target with a name such as `clean`. If that is \
+                           meant to delete data, leave it as it is, and replace the call with commands that keep the data. \
+                           Otherwise, remove the deletion from it.";
+
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let mut found = Vec::new();
     for Pair { old, new } in cx.pairs_with_data() {
@@ -46,7 +50,7 @@ fn new_removals<'m>(before: &[Deploy], after: &'m [Deploy]) -> Vec<&'m Removal> 
     for deploy in after {
         found.extend(deploy.removals.iter().filter(|removal| match earlier.get(deploy.routine.as_str()) {
             Some(was) => is_added(removal, was, deploy),
-            None => !deploy.is_trial && removal.branch.is_none() && !has_moved(removal),
+            None => !deploy.is_trial && !removal.is_guess && removal.branch.is_none() && !has_moved(removal),
         }));
     }
     found
@@ -135,7 +139,11 @@ fn finding(removal: &Removal, node: &Node) -> Finding {
     };
     // The second label also takes the ignore comment for a file without comments, such as `package.json`.
     let finding = Finding::new(Code::KL974, removal.place, message).label(label);
-    let finding = finding.related(node.anchor, "this node loses data").help(help).node(node);
+    let finding = finding.related(node.anchor, "this node loses data").node(node);
+    let finding = match removal.reset_call {
+        Some(call) => finding.related(call, "the deploy runs it here").help(CALLS_RESET),
+        None => finding.help(help),
+    };
     match &removal.data {
         Removed::Topic(name) if !name.has_hole() => finding.topic(&Text::decoded(name, removal.place)),
         _ => finding,
