@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::applied::Applied;
 use crate::deployer;
 use crate::node::Node;
+use crate::pairing::is_superseded;
 use crate::table::{ClusterRef, NodeRef, Table};
 use crate::tables::{Cluster, Clusters, Model, cluster_of};
 use crate::unused_files::{may_all_be_unused, may_be_unused, placed_nodes};
@@ -74,6 +75,7 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
         let gone = cluster.nodes.iter().filter(|node| is_kept.get(**node) == Some(&false));
         let gone = gone.filter_map(|node| before.model.node(*node));
         let gone = gone.filter(|node| !is_leftover(before.model, cluster, node));
+        let gone = gone.filter(|node| !is_superseded(node, after.model));
         let gone = gone.map(|node| NodeChange { before: Some(node), after: None });
         match heirs.get(&at).and_then(|(_, place)| all.get_mut(*place)) {
             Some(heir) => heir.nodes.extend(gone),
@@ -84,7 +86,7 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
     }
     all.iter_mut().for_each(|change| forget_files_left_behind(after.model, change));
     forget_files_of_replaced_hosts(&mut all);
-    all.retain(|change| !is_half_rendered(before.model, after.model, change));
+    all.retain(|change| !change.nodes.is_empty() && !is_half_rendered(before.model, after.model, change));
     all
 }
 

@@ -79,7 +79,8 @@ pub fn pair<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &'m Nod
     }
 
     let taken: HashSet<NodeRef> = pairs.values().map(|node| node.at).collect();
-    let old = before.nodes.iter().filter(|node| !taken.contains(&node.at)).collect();
+    let old =
+        before.nodes.iter().filter(|node| !taken.contains(&node.at) && !is_superseded(node, after)).collect();
     let new = after.nodes.iter().filter(|node| !pairs.contains_key(&node.at)).collect();
     let continued: HashSet<&DeploymentRef> = now.earlier.values().collect();
     for (is, was) in by_signs(before, old, after, new) {
@@ -93,6 +94,11 @@ pub fn pair<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &'m Nod
         }
     }
     pairs
+}
+
+/// Whether an earlier node is in a [superseded](Stages::superseded) project.
+pub(crate) fn is_superseded(old: &Node, after: &Model) -> bool {
+    old.process.is_some_and(|at| Stages::of(after).superseded.contains(&at.deployment))
 }
 
 /// Whether only one of two nodes in the same folder is in an assumed stage, or in a trial stage. Such a stage comes and goes with an

@@ -58,6 +58,8 @@ pub struct Recorded {
     pub has_trial_overlay: bool,
     /// Its command may be for another machine than the one of a developer.
     pub is_remote: bool,
+    /// Its project is only [assumed](StageKind::Assumed) to run.
+    pub is_assumed: bool,
 }
 
 /// What is switched on at the same time, beside the services without a profile.
@@ -109,6 +111,9 @@ pub struct Stages {
     pub recorded: Vec<(DeploymentRef, Recorded)>,
     /// What each of those was in the earlier revision. Several may come from one.
     pub earlier: HashMap<DeploymentRef, DeploymentRef>,
+    /// The earlier projects that only existed because a command had a trial overlay, which it has lost. They are neither compared
+    /// nor reported as removed.
+    pub superseded: HashSet<DeploymentRef>,
     /// For the folder in the names of each stage, that without the stage: `mq` for `mq/prod`.
     pub plain_folders: HashMap<String, String>,
     /// For each cluster of a stage, the project of its first node.

@@ -40,6 +40,9 @@ services:
     environment: {KAFKA_MESSAGE_MAX_BYTES: 7000000}
 ";
 
+/// An overlay that keeps the data in the volume which [`moved`] gives the base.
+const OWN_VOLUME: &str = "services:\n  oak:\n    volumes: ['second:/var/lib/kafka/data']";
+
 const HEAP: &str = "services:\n  oak:\n    environment: {KAFKA_HEAP_OPTS: -Xmx2g}\n";
 const WORKFLOW: &str = ".github/workflows/main.yml";
 
@@ -47,7 +50,7 @@ const WORKFLOW: &str = ".github/workflows/main.yml";
 type Files<'f> = &'f [(&'f str, &'f str)];
 
 /// The path of a base, and the files beside it, with which the base is checked without the overlay [`HIDING`].
-const CHECKED: [(&str, Files<'_>); 14] = [
+const CHECKED: [(&str, Files<'_>); 16] = [
     ("compose.yml", &[("compose.ci.yml", HIDING)]),
     ("compose.yml", &[("compose.debug.yml", HIDING)]),
     ("compose.yml", &[("compose.dev.yml", HIDING), ("compose.staging.yml", HIDING)]),
@@ -70,15 +73,22 @@ const CHECKED: [(&str, Files<'_>); 14] = [
     ("prod/compose.yml", &[("dev/compose.yml", HIDING), ("staging/compose.yml", HIDING)]),
     ("mq/compose.yml", &[(".devcontainer/compose.yml", HIDING)]),
     ("base/compose.yml", &[("dev/compose.yml", HIDING), ("up.sh", "DC -f base/compose.yml up -d")]),
+    ("compose.base.yml", &[("compose.dev.yml", HIDING), ("up.sh", "DC -f compose.base.yml up -d")]),
+    ("compose.database.yml", &[("compose.dev.yml", HIDING)]),
     ("compose.yml", &[("compose.override.yml", HIDING), ("up.sh", "DC -f compose.yml up -d")]),
 ];
 
 /// With these, nothing shows that the base runs by itself.
-const NOT_CHECKED: [(&str, Files<'_>); 4] = [
+const NOT_CHECKED: [(&str, Files<'_>); 6] = [
     ("compose.yml", &[("compose.override.yml", HIDING), ("compose.ci.yml", HIDING)]),
     ("compose.yml", &[("compose.prod.yml", HIDING), ("compose.dev.yml", HIDING)]),
     ("mq/compose.yml", &[("prod/compose.yml", HIDING), ("dev/compose.yml", HIDING)]),
     ("base/compose.yml", &[("dev/compose.yml", HIDING)]),
+    ("docker-compose-common.yml", &[("docker-compose-dev.yml", HIDING)]),
+    (
+        "compose.base.yml",
+        &[("compose.dev.yml", HIDING), ("up.sh", "DC -f compose.base.yml -f compose.dev.yml up -d")],
+    ),
 ];
 
 pub(super) fn trials() -> Vec<Trial> {
@@ -88,6 +98,10 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("trial_overlays::they hide no change on hosts with env files", hosts),
         trial("trial_overlays::one is added or deleted", added_or_deleted),
         trial("trial_overlays::a deployment gets one", deployed),
+        trial("trial_overlays::COMPOSE_FILE gains or loses one", chosen_by_dotenv),
+        trial("trial_overlays::COMPOSE_FILE leaves the disks as they are", harmless_dotenv),
+        trial("trial_overlays::a mount moves between the base and a deployed overlay", mount_moves),
+        trial("trial_overlays::a mount moves on one of three hosts", mount_moves_on_one_host),
         trial("trial_overlays::an incomplete base gets no error", incomplete),
         trial("trial_overlays::a known fault reaches the base", spreads),
         trial("trial_overlays::settings know the base by its former name", former_name),
@@ -175,6 +189,10 @@ fn hosts(c: &mut Complaints) {
         c,
     );
 
+    let chosen = [("compose.dev.yml", OWN_VOLUME), (".env", "COMPOSE_FILE=compose.yml:compose.dev.yml")];
+    let plain = with("compose.yml", &base, &others[1..]);
+    expect_both_ways(&plain, &[&plain[..], &chosen].concat(), Some("KL952"), c);
+
     // A known fault of the hosts does not come back with the overlay.
     let folder = scratch::new_folder();
     write(&folder, "", &with("compose.yml", &base, &others[1..]));
@@ -187,7 +205,6 @@ fn hosts(c: &mut Complaints) {
 }
 
 fn added_or_deleted(c: &mut Complaints) {
-    let own_volume = "services:\n  oak:\n    volumes: ['second:/var/lib/kafka/data']";
     let stages: Files<'_> = &[("compose.prod.yml", HEAP), ("compose.dev.yml", HEAP)];
     // The base has a warning, which the overlay inherits.
     let base = format!("{BASE}      KAFKA_NUM_PARTITONS: 3\n");
@@ -195,7 +212,7 @@ fn added_or_deleted(c: &mut Complaints) {
         ("prod/compose.yml", &[], ("dev/compose.yml", HIDING)),
         ("prod/compose.yml", &[("dev/compose.yml", HEAP)], ("ci/compose.yml", HIDING)),
         ("compose.yml", &[], ("compose.ci.yml", HIDING)),
-        ("compose.yml", &[], ("compose.dev.yml", own_volume)),
+        ("compose.yml", &[], ("compose.dev.yml", OWN_VOLUME)),
         ("compose.yml", &[("up.sh", "DC up -d")], ("compose.debug.yml", HIDING)),
         ("compose.yml", &[("compose.prod.yml", HEAP)], ("compose.e2e.yml", HIDING)),
         ("compose.yml", stages, ("compose.e2e.yml", HIDING)),
@@ -208,10 +225,10 @@ fn added_or_deleted(c: &mut Complaints) {
 
     // Staging has data of its own, and so has dev if the base keeps none.
     let only_base = [("compose.yml", BASE)];
-    expect_plan(&with("compose.staging.yml", own_volume, &only_base), &only_base, Some("KL970"), c);
+    expect_plan(&with("compose.staging.yml", OWN_VOLUME, &only_base), &only_base, Some("KL970"), c);
     let without_volume = BASE.replace("    volumes: ['first:/var/lib/kafka/data']\n", "");
     let only_base = [("compose.yml", without_volume.as_str())];
-    expect_plan(&with("compose.dev.yml", own_volume, &only_base), &only_base, Some("KL970"), c);
+    expect_plan(&with("compose.dev.yml", OWN_VOLUME, &only_base), &only_base, Some("KL970"), c);
 }
 
 fn deployed(c: &mut Complaints) {
@@ -219,6 +236,86 @@ fn deployed(c: &mut Complaints) {
     let before = with("deploy.sh", "DC -f compose.yml up -d", &files);
     let after = with("deploy.sh", "DC -f compose.yml -f compose.ci.yml up -d", &files);
     expect_plan(&before, &after, Some("KL952"), c);
+}
+
+/// Checks the plan from each revision to the other.
+fn expect_both_ways(one: Files<'_>, other: Files<'_>, rule: Option<&str>, c: &mut Complaints) {
+    expect_plan(one, other, rule, c);
+    expect_plan(other, one, rule, c);
+}
+
+fn chosen_by_dotenv(c: &mut Complaints) {
+    for overlay in ["compose.staging.yml", "compose.dev.yml", "compose.debug.yml"] {
+        let dotenv = format!("COMPOSE_FILE=compose.yml:{overlay}");
+        let chosen = [("compose.yml", BASE), (overlay, OWN_VOLUME), (".env", &dotenv)];
+        for other in [(".env", "TZ=UTC"), (".env", "COMPOSE_FILE=compose.yml"), (overlay, OWN_VOLUME)] {
+            expect_both_ways(&[("compose.yml", BASE), other], &chosen, Some("KL952"), c);
+        }
+    }
+}
+
+fn harmless_dotenv(c: &mut Complaints) {
+    let dotenv = (".env", "COMPOSE_FILE=compose.yml:compose.dev.yml");
+    let files = [("compose.yml", BASE), ("compose.dev.yml", OWN_VOLUME)];
+    let chosen = with(dotenv.0, dotenv.1, &files);
+    expect_both_ways(&[("compose.yml", &moved(BASE))], &chosen, None, c);
+
+    // A command already starts the overlay.
+    let command = "DC -f compose.yml -f compose.dev.yml up -d";
+    expect_both_ways(&with("up.sh", command, &files), &chosen, None, c);
+    expect_both_ways(&with("up.sh", command, &files), &with("up.sh", command, &chosen), None, c);
+
+    // This `.env` does not apply to an `up` in the folder of the base.
+    let in_own_folder = [
+        ("prod/compose.yml", BASE),
+        ("dev/compose.yml", OWN_VOLUME),
+        ("dev/.env", "COMPOSE_FILE=../prod/compose.yml:compose.yml"),
+    ];
+    expect_plan(&in_own_folder[..1], &in_own_folder, None, c);
+}
+
+fn mount_moves(c: &mut Complaints) {
+    let folded_base = moved(BASE);
+    for (overlay, script) in [("compose.staging.yml", "deploy.sh"), ("compose.dev.yml", "start.sh")] {
+        for prefix in ["", "ssh lab "] {
+            let with_overlay = format!("{prefix}DC -f compose.yml -f {overlay} up -d");
+            let alone = format!("{prefix}DC -f compose.yml up -d");
+            let split = [("compose.yml", BASE), (overlay, OWN_VOLUME), ("deploy.sh", &with_overlay)];
+            expect_both_ways(&split, &[("compose.yml", &folded_base), (script, &alone)], None, c);
+            // The mount is not moved to the base.
+            expect_both_ways(&split, &[("compose.yml", BASE), (script, &alone)], Some("KL952"), c);
+        }
+    }
+
+    let with_overlay = "DC -f compose.yml -f compose.staging.yml up -d";
+    let split = [("compose.yml", BASE), ("compose.staging.yml", OWN_VOLUME), ("deploy.sh", with_overlay)];
+    let folded = [("compose.yml", folded_base.as_str()), ("deploy.sh", "DC up -d")];
+    // No command names this overlay, so it is guessed to go with each start.
+    expect_both_ways(
+        &with("compose.jvm.yml", HEAP, &split),
+        &with("compose.jvm.yml", HEAP, &folded),
+        None,
+        c,
+    );
+}
+
+fn mount_moves_on_one_host(c: &mut Complaints) {
+    let host = |id: u32| {
+        BASE.replace("ID: 1", &format!("ID: {id}"))
+            .replace("1@oak:9093", "1@h1:9093,2@h2:9093,3@h3:9093")
+            .replace("//oak:", &format!("//h{id}:"))
+            .replace("    volumes: ['", "    network_mode: host\n    volumes: ['")
+    };
+    let [first, second, third] = [1, 2, 3].map(host);
+    let others = [("h2/compose.yml", second.as_str()), ("h3/compose.yml", &third)];
+    let split = [
+        ("h1/compose.yml", first.as_str()),
+        ("h1/compose.staging.yml", OWN_VOLUME),
+        ("h1/deploy.sh", "DC -f compose.yml -f compose.staging.yml up -d"),
+    ];
+    let folded_base = moved(&first);
+    let folded = [("h1/compose.yml", folded_base.as_str()), ("h1/deploy.sh", "DC up -d")];
+    expect_both_ways(&[&split[..], &others].concat(), &[folded, others].concat(), None, c);
 }
 
 fn incomplete(c: &mut Complaints) {

@@ -172,6 +172,11 @@ pub fn is_for_base(name: &str) -> bool {
     matches!(name, "base" | "common" | "shared")
 }
 
+/// Whether a compose file of this name is the one that the stages share, as `compose.base.yml` is.
+pub fn is_base_file(name: &str) -> bool {
+    words(name).any(is_for_base)
+}
+
 /// Whether a folder of this name has the overlays of one stage or of several.
 pub fn is_for_overlays(name: &str) -> bool {
     is_stage(name)

@@ -24,7 +24,7 @@ struct New<'m> {
 }
 
 pub(super) fn record(sources: &Sources, one: &Started) -> Vec<Recorded> {
-    starts_of(one).iter().map(|start| recorded(sources, start)).collect()
+    starts_of(one).iter().map(|start| recorded(sources, one, start)).collect()
 }
 
 fn starts_of(one: &Started) -> Vec<Start> {
@@ -39,7 +39,7 @@ fn starts_of(one: &Started) -> Vec<Start> {
     if starts.is_empty() { vec![one.whole()] } else { starts }
 }
 
-fn recorded(sources: &Sources, start: &Start) -> Recorded {
+fn recorded(sources: &Sources, one: &Started, start: &Start) -> Recorded {
     Recorded {
         basis: start.basis,
         routine: start.routine.clone().or(start.home.clone().map(|home| (home, String::new()))),
@@ -49,15 +49,20 @@ fn recorded(sources: &Sources, start: &Start) -> Recorded {
         variables: start.variables.iter().map(|(name, value)| format!("{name}={value}")).collect(),
         has_trial_overlay: start.has_trial_overlay,
         is_remote: start.is_remote,
+        is_assumed: start.is_assumed && one.starts.is_assumed(),
     }
 }
 
-pub(super) fn follow(reader: &mut Reader<'_>, all: &mut Vec<Started>) {
-    let Some(earlier) = reader.options.earlier else { return };
+/// Links each project to its earlier self, and returns the earlier projects that are [superseded](Stages::superseded).
+pub(super) fn follow(reader: &mut Reader<'_>, all: &mut Vec<Started>) -> HashSet<DeploymentRef> {
+    let Some(earlier) = reader.options.earlier else { return HashSet::default() };
     let olds = &Stages::of(earlier.model).recorded;
     let mut news = with_related(&reader.sources, all, olds);
 
     match_starts(&mut news);
+    match_dotenv_with_base(&mut news);
+    let superseded = drop_superseded_bases(Stages::of(earlier.model), &mut news);
+    let abandoned = drop_abandoned_bases(&mut news);
     match_rest(reader, all, &mut news);
     split_by_origin(reader, all, &news);
     carry_over(reader, all, &news);
@@ -69,9 +74,11 @@ pub(super) fn follow(reader: &mut Reader<'_>, all: &mut Vec<Started>) {
         let has_other_heir = |(was, old): &Old| old.basis != Basis::BaseAlone && heirs.get(was) > Some(&1);
         new.start.basis == Basis::BaseAlone && !new.related.is_empty() && new.was.is_none_or(has_other_heir)
     };
-    let spare: HashSet<usize> = news.iter().filter(is_spare).map(|new| new.project).collect();
+    let spare: HashSet<usize> =
+        news.iter().filter(is_spare).map(|new| new.project).chain(abandoned).collect();
     let mut positions = 0..;
     all.retain(|_| positions.next().is_some_and(|at| !spare.contains(&at)));
+    superseded
 }
 
 fn with_related<'m>(sources: &Sources, all: &[Started], olds: &'m [Old]) -> Vec<New<'m>> {
@@ -83,7 +90,7 @@ fn with_related<'m>(sources: &Sources, all: &[Started], olds: &'m [Old]) -> Vec<
     let mut news = Vec::new();
     for (project, one) in all.iter().enumerate() {
         for start in starts_of(one) {
-            let recorded = recorded(sources, &start);
+            let recorded = recorded(sources, one, &start);
             let positions =
                 distinct(recorded.files.iter().filter_map(|file| by_file.get(file.as_str())).flatten());
             let related = positions.into_iter().filter_map(|at| olds.get(*at)).collect();
@@ -118,13 +125,95 @@ fn match_starts(news: &mut [New<'_>]) {
     for sign in signs {
         for new in news.iter_mut().filter(|new| new.was.is_none()) {
             let open = new.related.iter().copied().filter(|old| !taken.contains(&std::ptr::from_ref(*old)));
+            // A command only continues an assumed start if no earlier command fits.
+            let open = open.filter(|(_, old)| !(old.is_assumed && new.recorded.basis.is_proved()));
             new.was = most_like(open.filter(|(_, old)| sign(old, &new.recorded)), &new.recorded);
             taken.extend(new.was.map(std::ptr::from_ref));
         }
     }
     for new in news.iter_mut().filter(|new| new.was.is_none()) {
-        new.was = new.related.iter().copied().find(|(_, old)| has_same_inputs(old, &new.recorded));
+        let alike = new.related.iter().copied().filter(|(_, old)| has_same_inputs(old, &new.recorded));
+        new.was = alike.min_by_key(|(_, old)| old.routine != new.recorded.routine);
     }
+}
+
+/// `COMPOSE_FILE` decides what a plain `up` starts. So if it is only set in one revision, its start is compared with the base in the
+/// other, unless a command shows how the files are started there.
+fn match_dotenv_with_base(news: &mut [New<'_>]) {
+    let (mut proved_projects, mut proved_earlier) = (HashSet::default(), HashSet::default());
+    for new in news.iter() {
+        if let Some((was, _)) = new.was.filter(|(_, old)| are_commands(old, &new.recorded)) {
+            proved_projects.insert(new.project);
+            proved_earlier.insert(*was);
+        }
+    }
+
+    for new in news.iter_mut().filter(|new| !proved_projects.contains(&new.project)) {
+        let counterparts = new.related.iter().copied().filter(|(was, old)| {
+            !proved_earlier.contains(was)
+                && (replaces_base(old, &new.recorded) || replaces_base(&new.recorded, old))
+        });
+        new.was = most_like(counterparts, &new.recorded).or(new.was);
+    }
+}
+
+/// Whether `chosen` is a `COMPOSE_FILE` with a trial overlay, without which a plain `up` would start `base`.
+fn replaces_base(chosen: &Recorded, base: &Recorded) -> bool {
+    let is_for_other_stage = |file: &String| {
+        !chosen.files.contains(file) && stage_in(&path::relative(file, &base.folder)).is_some()
+    };
+    chosen.basis == Basis::Dotenv
+        && chosen.has_trial_overlay
+        // A `.env` in the folder of the overlay does not apply to the base.
+        && chosen.routine.as_ref().is_some_and(|(home, _)| path::is_below(&base.folder, home))
+        && matches!(base.basis, Basis::Mentioned | Basis::Stacked | Basis::StageName)
+        && !base.has_trial_overlay
+        && !base.files.iter().any(is_for_other_stage)
+}
+
+/// If a command loses its trial overlay, the base now runs with the data of that command. So this takes the earlier base, which was only
+/// assumed to run, out of the comparison. Returns the [superseded](Stages::superseded) projects.
+fn drop_superseded_bases(earlier: &Stages, news: &mut [New<'_>]) -> HashSet<DeploymentRef> {
+    let (mut superseded, mut stage_names) = (HashSet::default(), HashSet::default());
+    for new in news.iter().filter(|new| !new.recorded.has_trial_overlay) {
+        if let Some((was, _)) = new.was.filter(|(_, old)| old.basis.is_proved() && old.has_trial_overlay) {
+            superseded.extend(new.related.iter().filter(|(_, old)| old.is_assumed).map(|(base, _)| *base));
+            stage_names.extend(earlier.all.get(was).map(|stage| &stage.name));
+        }
+    }
+    // Another host may still have such a base.
+    for (was, _) in news.iter().filter(|new| new.recorded.is_assumed).filter_map(|new| new.was) {
+        superseded.remove(was);
+    }
+    // The hosts without that overlay were read once more for its stage.
+    for (at, stage) in &earlier.all {
+        if stage_names.contains(&stage.name) && !stage.name.is_empty() && !earlier.starts.contains_key(at) {
+            superseded.insert(*at);
+        }
+    }
+
+    for new in news {
+        new.related.retain(|(was, _)| !superseded.contains(was));
+        new.was = new.was.filter(|(was, _)| !superseded.contains(was));
+    }
+    superseded
+}
+
+/// If a command gains a trial overlay, the data stays with that command. So this takes the later base, which is only assumed to run, out
+/// of the comparison. Returns the positions of those projects.
+fn drop_abandoned_bases(news: &mut Vec<New<'_>>) -> Vec<usize> {
+    let mut gained = HashSet::default();
+    for new in news.iter().filter(|new| new.recorded.basis.is_proved() && new.recorded.has_trial_overlay) {
+        gained.extend(new.was.filter(|(_, old)| !old.has_trial_overlay).map(|(was, _)| *was));
+    }
+
+    let is_abandoned = |new: &mut New<'_>| {
+        let was_assumed_before = new.was.is_some_and(|(was, old)| old.is_assumed && !gained.contains(was));
+        new.recorded.is_assumed
+            && !was_assumed_before
+            && new.related.iter().any(|(was, _)| gained.contains(was))
+    };
+    news.extract_if(.., is_abandoned).map(|new| new.project).collect()
 }
 
 /// An overlay that has left `COMPOSE_FILE` may still seem to go on top of the base.

@@ -74,7 +74,7 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Start
     for family in stages::families(&all) {
         hosts::find(&reader.sources, &mut all, &family);
     }
-    earlier::follow(reader, &mut all);
+    Inferred::of_mut(model).stages.superseded = earlier::follow(reader, &mut all);
     for family in stages::families(&all) {
         stages::name(&reader.sources, &mut all, &family);
     }
