@@ -58,6 +58,8 @@ pub struct Recorded {
     pub has_trial_overlay: bool,
     /// Its command may be for another machine than the one of a developer.
     pub is_remote: bool,
+    /// Its project has read a `.env`, or another file with variables.
+    pub reads_env_file: bool,
     /// Its project is only [assumed](StageKind::Assumed) to run.
     pub is_assumed: bool,
 }

@@ -60,7 +60,7 @@ const SUPPLIES: &[(Addition, &str, &[Code])] = {
         (MissingEnvFile, "the cluster id", &[KL131]),
         (MissingEnvFile, "a required setting", &[KL126, KL230, KL603, KL604, KL702, KL721, KL861]),
         (MissingEnvFile, "the setting that was meant", &[KL018, KL020, KL506, KL601]),
-        (MissingEnvFile, "another directory", &[KL304]),
+        (MissingEnvFile, "another directory", &[KL304, KL611]),
         (MissingEnvFile, "a number of replicas", &[KL310, KL311, KL316, KL317, KL318]),
         (MissingEnvFile, "a size", &[KL401, KL402, KL403, KL613, KL625]),
         (MissingEnvFile, "logins and rights", &[KL708, KL719]),

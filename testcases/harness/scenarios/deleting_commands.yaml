@@ -154,6 +154,11 @@ edits:
       - {up.sh: "DC down\n«¦docker volume ls -q | grep data | xargs -r docker volume rm»\nDC up -d", finds: KL974 volume rm}
       - {up.sh: "DC down\n«¦docker volume rm $(docker volume ls -q | grep '^shop_')»\nDC up -d", finds: KL974 volume rm}
       - {up.sh: "DC down\n«¦docker volume rm $(docker volume ls -q | grep -v data)»\nDC up -d"}
+      - {up.sh: "DC down\n«¦docker volume ls -q | grep -i SHOP | xargs docker volume rm»\nDC up -d", finds: KL974 volume rm}
+      - {up.sh: "DC down\n«¦docker volume ls -q | grep -E 'pg|data' | xargs docker volume rm»\nDC up -d", finds: KL974 volume rm}
+      - {up.sh: "DC down\n«¦docker volume ls -q | grep -E 'pg|cache' | xargs docker volume rm»\nDC up -d"}
+      - {up.sh: "DC down\n«¦docker volume ls | grep shop | awk '{print $2}' | xargs docker volume rm»\nDC up -d", finds: KL974 volume rm}
+      - {up.sh: "DC down\n«¦docker volume ls | awk '/cache/ {print $2}' | xargs docker volume rm»\nDC up -d"}
       - {up.sh: "DC down\n«¦docker volume ls -q | grep '^data' | xargs docker volume rm»\nDC up -d"}
       - {up.sh: "DC down\n«¦docker volume ls -q | grep shop | grep cache | xargs docker volume rm»\nDC up -d"}
       - {up.sh: "DC down\n«¦docker volume ls -q; grep shop old.txt | xargs docker volume rm»\nDC up -d"}
@@ -209,6 +214,7 @@ edits:
       - {up.sh: "ssh box \"cd $APP && «¦rm -rf store && »DC up -d\"", finds: KL974 store}
       - {bin/up.sh: "«¦rm -rf $(dirname $0)/../store»\nDC up -d", finds: KL974 $(dirname $0)/../store}
       - {bin/up.sh: "TOP=$(dirname \"$HERE\")\n«¦rm -rf $TOP/store»\nDC up -d", finds: KL974 $TOP/store}
+      - {up.sh: "«¦rm -rf \"$(dirname \"$ARCHIVE\")/store\"»\nDC up -d"}
       - {up.sh: "DIR=${DIR:-./store}\n«¦rm -rf $DIR»\nDC up -d", finds: KL974 $DIR}
     unset variable:
       - {up.sh: "«¦rm -rf $STORE»\nDC up -d", finds: KL974 $STORE}
@@ -334,6 +340,7 @@ edits:
       - {up.sh: "./up.sh\n«¦true»\nDC up -d"}
       - {up.sh: "if [ -n \"$(DC ps -q)\" ]; then\n  DC down «¦-v»\nfi\nDC up -d", finds: KL974 -v}
       - {up.sh: "if docker ps | grep -q mq; then\n  date\n  DC down «¦-v»\nfi\nDC up -d", finds: KL974 -v}
+      - {up.sh: "«¦if docker ps | grep -q zookeeper; then DC down -v; fi»\nDC up -d"}
       - {up.sh: "N=$(DC ps -q | wc -l)\nif [ $N -gt 0 ]; then DC down; fi\n«¦docker volume prune -af»\nDC up -d", finds: KL974 volume prune}
       - {up.sh: "if DC ps | grep -q unhealthy; then DC down «¦-v»; fi\nDC up -d"}
       - {up.sh: "if [ -z \"$(DC ps -q)\" ]; then DC down «¦-v»; fi\nDC up -d"}
@@ -376,6 +383,7 @@ edits:
       - {update.sh: "«¦./resetKafka.sh»\nDC up -d", resetKafka.sh: "DC down\ndocker volume rm shop_data", finds: KL974 shop_data}
       - {recreate-prod.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d", finds: KL974 shop_data}
       - {clear-prod.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d"}
+      - {upgrade-and-clear-cache.sh: "«¦DC down -v\nDC up -d»", finds: KL974 -v}
       - {build-and-run.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d", finds: KL974 shop_data}
       - {build.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d"}
       - {WORKFLOW: "jobs:\n build:\n  runs-on: self-hosted\n  environment: production\n  steps:\n  - run: DC down«¦; docker volume rm shop_data»\n  - run: DC up -d", finds: KL974 shop_data}
@@ -392,6 +400,7 @@ edits:
       - {up.sh: "«¦DC down -v\nDC up -d»", finds: KL974 -v}
     volume:
       - {up.sh: "«¦DC down -v \"$SERVICE\"\nDC up -d»"}
+      - {restart.sh: "«¦DC down -v \"$@\"\nDC up -d \"$@\"»", finds: KL974 -v}
       - {up.sh: "DC down «¦-v» $OPTIONS\nDC up -d", finds: KL974 -v}
       - {deploy.sh: "«¦DC down -v $OPTIONS\nDC up -d»", finds: KL974 -v}
 

@@ -168,6 +168,11 @@ fn changes(c: &mut Complaints) {
     }
     let others = [("compose.override.yml", HIDING)];
     expect_plan(&with("compose.yml", BASE, &others), &with("compose.yml", &moved(BASE), &others), None, c);
+
+    // The faults of such a base are only hints, but its data counts.
+    let others = [("compose.ci.yml", HIDING)];
+    let before = with("compose.base.yml", BASE, &others);
+    expect_plan(&before, &with("compose.base.yml", &moved(BASE), &others), Some("KL952"), c);
 }
 
 fn hosts(c: &mut Complaints) {
@@ -189,9 +194,15 @@ fn hosts(c: &mut Complaints) {
         c,
     );
 
+    // Compose does not read this `.env` if a host passes its own file.
     let chosen = [("compose.dev.yml", OWN_VOLUME), (".env", "COMPOSE_FILE=compose.yml:compose.dev.yml")];
-    let plain = with("compose.yml", &base, &others[1..]);
-    expect_both_ways(&plain, &[&plain[..], &chosen].concat(), Some("KL952"), c);
+    let chosen = [&others[1..], &chosen].concat();
+    expect_plan(
+        &with("compose.yml", &base, &chosen),
+        &with("compose.yml", &moved(&base), &chosen),
+        Some("KL952"),
+        c,
+    );
 
     // A known fault of the hosts does not come back with the overlay.
     let folder = scratch::new_folder();
@@ -206,14 +217,17 @@ fn hosts(c: &mut Complaints) {
 
 fn added_or_deleted(c: &mut Complaints) {
     let stages: Files<'_> = &[("compose.prod.yml", HEAP), ("compose.dev.yml", HEAP)];
+    let with_dev_command: Files<'_> =
+        &[("compose.dev.yml", OWN_VOLUME), ("up.sh", "DC -f compose.yml -f compose.dev.yml up -d")];
     // The base has a warning, which the overlay inherits.
     let base = format!("{BASE}      KAFKA_NUM_PARTITONS: 3\n");
-    let rows: [(&str, Files<'_>, (&str, &str)); 7] = [
+    let rows: [(&str, Files<'_>, (&str, &str)); 8] = [
         ("prod/compose.yml", &[], ("dev/compose.yml", HIDING)),
         ("prod/compose.yml", &[("dev/compose.yml", HEAP)], ("ci/compose.yml", HIDING)),
         ("compose.yml", &[], ("compose.ci.yml", HIDING)),
         ("compose.yml", &[], ("compose.dev.yml", OWN_VOLUME)),
         ("compose.yml", &[("up.sh", "DC up -d")], ("compose.debug.yml", HIDING)),
+        ("compose.yml", with_dev_command, ("compose.jvm.yml", HEAP)),
         ("compose.yml", &[("compose.prod.yml", HEAP)], ("compose.e2e.yml", HIDING)),
         ("compose.yml", stages, ("compose.e2e.yml", HIDING)),
     ];
@@ -248,9 +262,12 @@ fn chosen_by_dotenv(c: &mut Complaints) {
     for overlay in ["compose.staging.yml", "compose.dev.yml", "compose.debug.yml"] {
         let dotenv = format!("COMPOSE_FILE=compose.yml:{overlay}");
         let chosen = [("compose.yml", BASE), (overlay, OWN_VOLUME), (".env", &dotenv)];
-        for other in [(".env", "TZ=UTC"), (".env", "COMPOSE_FILE=compose.yml"), (overlay, OWN_VOLUME)] {
+        for other in [(".env", "TZ=UTC"), (".env", "COMPOSE_FILE=compose.yml"), ("notes.txt", "")] {
             expect_both_ways(&[("compose.yml", BASE), other], &chosen, Some("KL952"), c);
         }
+        expect_both_ways(&with(".env", "TZ=UTC", &chosen[..2]), &chosen, Some("KL952"), c);
+        // The `.env` may only have left git.
+        expect_both_ways(&chosen[..2], &chosen, None, c);
     }
 }
 

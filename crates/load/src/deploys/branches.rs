@@ -1,5 +1,6 @@
 //! The conditions under which a command runs.
 
+use super::nodes::NodeIndex;
 use super::step::Step;
 use super::variables::partly_known;
 use crate::shared::compose_calls::RoutineCalls;
@@ -56,13 +57,17 @@ pub(super) struct Branches {
 
 impl Branches {
     /// Each of the `commands` comes with the digest that stands for its script.
-    pub(super) fn new<'c>(sources: &Sources, commands: impl Iterator<Item = (u64, &'c Command)>) -> Branches {
+    pub(super) fn new<'c>(
+        sources: &Sources,
+        nodes: &NodeIndex<'_>,
+        commands: impl Iterator<Item = (u64, &'c Command)>,
+    ) -> Branches {
         let (mut usual, mut previous) = (HashSet::default(), None);
         for (script, command) in commands {
             let branches = script::branches_of(command);
             if let Some(test) = previous
                 && let Some(opened) = branches.get(script::branches_of(test).len())
-                && (tests_existence(sources, test, command) || tests_for_containers(sources, test))
+                && (tests_existence(sources, test, command) || tests_for_containers(sources, nodes, test))
                 && is_whole_condition(sources, test, command)
             {
                 usual.insert(digest((script, opened.number)));
@@ -128,19 +133,29 @@ fn tests_existence(sources: &Sources, test: &Command, command: &Command) -> bool
 }
 
 /// Does `test` only ask whether containers run, as `[ -n "$(docker compose ps -q)" ]` and `docker ps | grep -q kafka` do?
-fn tests_for_containers(sources: &Sources, test: &Command) -> bool {
+fn tests_for_containers(sources: &Sources, nodes: &NodeIndex<'_>, test: &Command) -> bool {
     let text_of =
         |at: usize| test.words.get(at).map(|word| sources.text(word.text.slice().span()).into_owned());
     let listing = match words_of_test(test).as_slice() {
         ["[" | "[[" | "test", "-n", _] => text_of(2),
         ["[" | "[[" | "test", _] | ["[" | "[[" | "test", _, "-gt" | "-ne", "0"] => text_of(1),
-        ["grep", ..] => test.words.last().map(|last| line_up_to(sources, last.span)),
+        ["grep", .., pattern] if may_match_node(nodes, test.span.file, pattern) => {
+            test.words.last().map(|last| line_up_to(sources, last.span))
+        }
         _ => None,
     };
     let listing = listing.unwrap_or_default().to_ascii_lowercase();
     (listing.contains(" ps -")
         || contains_any(&listing, &["compose", "docker", "podman"]) && listing.contains(" ps "))
         && !contains_any(&listing, &FOR_FAILED_CONTAINERS)
+}
+
+/// Does this pattern find a running node in a list of containers? It may also be meant for another container.
+fn may_match_node(nodes: &NodeIndex<'_>, file: FileId, pattern: &str) -> bool {
+    let pattern = pattern.trim_matches(['^', '$']);
+    matches!(pattern, "." | "Up" | "healthy" | "running")
+        || contains_any(&pattern.to_ascii_lowercase(), &["broker", "kafka"])
+        || !nodes.in_containers(file, &[pattern]).is_empty()
 }
 
 /// Does `command` run exactly if `test` succeeds?

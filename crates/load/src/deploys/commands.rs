@@ -65,8 +65,11 @@ pub(super) fn steps_of(cx: &Context<'_>, call: &Call) -> Vec<Step> {
         let commands = Vec::from_iter(
             scripts.map(digest).zip(resolved::commands_of(shell)).take_while(|_| cx.budget.spend(1)),
         );
-        let branches =
-            Branches::new(&cx.reader.sources, commands.iter().map(|(script, one)| (*script, one.command)));
+        let branches = Branches::new(
+            &cx.reader.sources,
+            &cx.nodes,
+            commands.iter().map(|(script, one)| (*script, one.command)),
+        );
         let mut earlier = Vec::new();
         for (script, resolved) in commands {
             let is_due = |(place, _): &(Span, Call)| {

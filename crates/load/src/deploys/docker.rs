@@ -73,9 +73,11 @@ impl<'c> Arguments<'c> {
 
 pub(super) fn target_of(cx: &Context<'_>, call: &ComposeCall) -> Target {
     let arguments = Arguments(&call.arguments);
+    // A script that passes on its arguments also runs without any.
+    let is_optional = |word: &&Word| contains_any(&cx.reader.sources.text(word.span), &["$@", "$*", "${@}"]);
     let has_unknown_service = matches!(call.verb.as_str(), "down" | "kill" | "rm" | "stop")
         && arguments.names().is_empty()
-        && !arguments.operands().is_empty();
+        && !arguments.operands().iter().all(is_optional);
     let overlays = call.command.files.get(1..).unwrap_or_default();
     Target {
         project_name: call.project_name.clone(),
@@ -192,7 +194,7 @@ pub(super) fn of_engine(cx: &Context<'_>, command: &Command, earlier: &[&Command
         "volume remove" | "volume rm" => match &listing {
             Some((verb, _, options)) if verb == "volume ls" => {
                 effects.extend(options.selected_volumes().map(|mut selected| {
-                    selected.parts_of_name.extend(pattern.map(str::to_owned));
+                    selected.parts_of_name.extend(pattern.clone());
                     Effect::RemoveUnusedVolumes(selected)
                 }));
             }
@@ -208,15 +210,25 @@ pub(super) fn of_engine(cx: &Context<'_>, command: &Command, earlier: &[&Command
     effects.into_iter().map(|effect| (effect, place)).collect()
 }
 
-/// The last of these commands. If that is `grep PATTERN` in a pipe, the command before it, and the pattern.
-fn listing_and_pattern<'c>(commands: &[&'c Command]) -> (Option<&'c Command>, Option<&'c str>) {
-    if let [.., listing, filter] = commands
-        && matches!(filter.input, Some(Input::Pipe))
-        && let ["grep", pattern] = Vec::from_iter(filter.texts()).as_slice()
+/// The last of these commands. If it is a pipe that ends with `grep PATTERN`, `awk '{print $2}'` or both, its start and the pattern.
+fn listing_and_pattern<'c>(mut commands: &[&'c Command]) -> (Option<&'c Command>, Option<String>) {
+    let is_piped = |command: &Command| matches!(command.input, Some(Input::Pipe));
+    if let [before @ .., last] = commands
+        && is_piped(last)
+        && Vec::from_iter(last.texts()).concat().replace(' ', "") == "awk{print$2}"
     {
-        return (Some(listing), Some(pattern));
+        commands = before;
     }
-    (commands.last().copied(), None)
+    let [.., listing, filter] = commands else { return (commands.last().copied(), None) };
+    match Vec::from_iter(filter.texts()).as_slice() {
+        ["grep", pattern] | ["grep", "-E" | "-e", pattern] if is_piped(filter) => {
+            (Some(listing), Some((*pattern).to_owned()))
+        }
+        ["grep", "-i" | "-iE" | "-Ei", pattern] if is_piped(filter) => {
+            (Some(listing), Some(pattern.to_lowercase()))
+        }
+        _ => (Some(filter), None),
+    }
 }
 
 /// The verb of a call of Docker or Podman, such as `stop` or `volume rm`, with its place and its arguments.

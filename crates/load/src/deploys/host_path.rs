@@ -10,6 +10,9 @@ use reading::text::HOLE;
 const FOR_CHECKOUT: [&str; 7] =
     ["CI_PROJECT_DIR", "CURDIR", "PWD", "WORKSPACE", "pwd", "show-toplevel", "workspace"];
 
+/// A variable with one of these texts is taken for the folder of its script, as in `$(dirname "$SCRIPT_DIR")`.
+const FOR_SCRIPT_FOLDER: [&str; 4] = ["$dir", "${dir", "here", "script"];
+
 /// A path or a pattern. Its unknown variables are written as `${NAME}`.
 #[derive(Clone, Default)]
 pub(super) struct HostPath {
@@ -113,7 +116,8 @@ fn folders_in_checkout(written: &str, script: &str) -> Vec<String> {
     if contains_any(written, &["$0", "${0", "BASH_SOURCE"]) {
         return vec![path::join(script, &"../".repeat(levels_up))];
     }
-    // In `$(dirname "$HERE")`, the variable usually has the folder of the script. In `$(cd "$WEB" && pwd)`, it may have any.
-    let is_checkout = levels_up > 0 || contains_any(written, &FOR_CHECKOUT) && !written.contains("cd ");
+    let is_above_script = levels_up > 0 && contains_any(&written.to_ascii_lowercase(), &FOR_SCRIPT_FOLDER);
+    // `$(cd "$WEB" && pwd)` may be any folder.
+    let is_checkout = is_above_script || contains_any(written, &FOR_CHECKOUT) && !written.contains("cd ");
     path::folders_above(script).filter(|_| is_checkout).map(str::to_owned).collect()
 }

@@ -76,7 +76,7 @@ pub(super) struct Start {
 pub(super) struct UnusedVolumes {
     /// A filter selects the volumes of this Compose project.
     pub(super) project: Option<String>,
-    /// Filters select the volumes whose names contain these texts. `^` and `$` stand for the ends of a name.
+    /// Filters select the volumes whose names contain these texts. `^` and `$` stand for the ends of a name, and `|` for "or".
     pub(super) parts_of_name: Vec<String>,
     /// See [`model::deploy::Removed::UnusedVolume`].
     pub(super) is_kept_by_new_engines: bool,

@@ -9,6 +9,9 @@ use model::commands::Origin;
 const FOR_EMPTY_CLUSTERS: [&str; 9] =
     ["clear", "delete", "erase", "prune", "reinit", "remove", "reseed", "restore", "scratch"];
 
+/// With one of these, such a word is about something else, as in `upgrade-and-clear-cache.sh`.
+const FOR_UPDATES: [&str; 4] = ["deploy", "release", "update", "upgrade"];
+
 /// The words for tests and resets that also count at the start or the end of a longer word, as in `resetdb` or `loadtest`.
 const STEMS: [&str; 8] = ["bench", "clean", "purge", "reset", "smoke", "test", "tests", "wipe"];
 
@@ -46,7 +49,8 @@ pub(super) fn has_trial_name(reader: &Reader<'_>, routine: &Routine) -> bool {
     let name = split_camel_case(if routine.name.is_empty() { path::file_name(file) } else { &routine.name });
     let folder = path::file_name(path::parent(file));
     let is_in_tests = by_name::is_for_tests(folder) || FOR_LOAD_TESTS.contains(&folder);
-    if is_in_tests || has_word(&name, &FOR_EMPTY_CLUSTERS) || has_stem(&name) {
+    let promises_empty_cluster = has_word(&name, &FOR_EMPTY_CLUSTERS) && !has_word(&name, &FOR_UPDATES);
+    if is_in_tests || promises_empty_cluster || has_stem(&name) {
         return true;
     }
     // `build-and-run.sh` is how many projects deploy.

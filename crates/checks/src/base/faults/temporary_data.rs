@@ -1,5 +1,6 @@
 //! How serious it is that a cluster keeps its data in a place that does not last, for KL303 and KL611.
 
+use crate::base::platform::operators;
 use crate::base::prelude::*;
 use model::spread::spans_machines;
 use reading::by_name::is_clearly_production;
@@ -80,9 +81,6 @@ fn names_of(cx: &Context<'_>, node: &Node) -> Vec<String> {
         names.extend(deployment.namespace.clone());
     }
     names.extend(cx.model.process_of(node).map(|process| process.workload().name.to_string()));
-    if let Some(strimzi) = cx.model.strimzi_cluster(node) {
-        names.push(strimzi.name.to_string());
-        names.extend(strimzi.namespace.clone());
-    }
+    names.extend(operators::names_of_resource(cx.model, node));
     names
 }

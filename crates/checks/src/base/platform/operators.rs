@@ -3,7 +3,7 @@
 //! Source: strimzi-kafka-operator `KafkaRoller.java` and `KafkaConfigurationDiff.java`.
 
 use knowledge::kafka::version::VersionSet;
-use model::{Member, Node, Operator};
+use model::{Member, Model, Node, Operator};
 use reading::state::State;
 
 /// Does the node get an image although its files name none?
@@ -48,6 +48,12 @@ pub(crate) fn id_in_pool(state: &State, node: &Node) -> Option<i32> {
 pub(crate) fn operator_updates(node: &Node, key: &str) -> bool {
     of_strimzi(node).is_some()
         && (node.settings.get(key).is_some() || node.versions.within(VersionSet::since((4, 1, 0))))
+}
+
+/// The name and the namespace of the `Kafka` resource from which Strimzi makes the node.
+pub(crate) fn names_of_resource(model: &Model, node: &Node) -> Vec<String> {
+    let Some(resource) = model.strimzi_cluster(node) else { return Vec::new() };
+    [resource.name.to_string()].into_iter().chain(resource.namespace.clone()).collect()
 }
 
 fn of_strimzi(node: &Node) -> Option<&Member> {

@@ -5,6 +5,7 @@ use crate::base::prelude::*;
 use model::Clusters;
 use model::doubts::{About, Doubt, Program};
 use model::stage::{Stage, StageKind, Stages};
+use reading::by_name::is_base_file;
 use reading::compose::Basis;
 
 const SETTLE: &str = "To say which files you use together, pass them with -f, or list them in a [[project]] in kraftlint.toml.";
@@ -54,7 +55,8 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
         let outside =
             finding.labels().map(|(label, _)| label.span.file).find(|file| homes.get(file) > Some(&count));
 
-        let own_basis = if incomplete.contains(&at) { Basis::BaseAlone } else { basis(cx.model, cluster) };
+        let is_unlikely = incomplete.contains(&at) || is_base_by_name(cx, cluster, stage);
+        let own_basis = if is_unlikely { Basis::BaseAlone } else { basis(cx.model, cluster) };
         let (about, text) = match (own_basis, outside) {
             (Basis::BaseAlone, _) if count == 1 => (
                 // If the other hosts run without an overlay, this one probably does too.
@@ -103,6 +105,14 @@ fn shows_incomplete_base(finding: &Finding, model: &Model) -> bool {
     Stage::of(model, node).is_some_and(is_assumed)
         && finding.effect == Effect::RefusesStart
         && unset::is_needed(finding, Program::Node(node.at), model)
+}
+
+/// Whether an assumed stage only consists of a file such as `compose.base.yml`, which is probably written for its overlays.
+fn is_base_by_name(cx: &Context<'_>, cluster: &model::Cluster, stage: &Stage) -> bool {
+    let mut projects =
+        cluster.nodes.iter().filter_map(|at| cx.model.deployment_of(cx.model.node(*at)?.process));
+    let is_base = |file: &FileId| is_base_file(path::file_name(cx.sources.name(*file)));
+    stage.kind == StageKind::Assumed && projects.all(|project| project.files.iter().all(is_base))
 }
 
 /// Such a host has no start of its own in this stage.

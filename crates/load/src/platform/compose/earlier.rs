@@ -49,6 +49,7 @@ fn recorded(sources: &Sources, one: &Started, start: &Start) -> Recorded {
         variables: start.variables.iter().map(|(name, value)| format!("{name}={value}")).collect(),
         has_trial_overlay: start.has_trial_overlay,
         is_remote: start.is_remote,
+        reads_env_file: !one.project.env_files.is_empty(),
         is_assumed: start.is_assumed && one.starts.is_assumed(),
     }
 }
@@ -142,7 +143,9 @@ fn match_starts(news: &mut [New<'_>]) {
 fn match_dotenv_with_base(news: &mut [New<'_>]) {
     let (mut proved_projects, mut proved_earlier) = (HashSet::default(), HashSet::default());
     for new in news.iter() {
-        if let Some((was, _)) = new.was.filter(|(_, old)| are_commands(old, &new.recorded)) {
+        let is_proved =
+            |old: &Recorded| are_commands(old, &new.recorded) || may_hide_dotenv(old, &new.recorded);
+        if let Some((was, _)) = new.was.filter(|(_, old)| is_proved(old)) {
             proved_projects.insert(new.project);
             proved_earlier.insert(*was);
         }
@@ -155,6 +158,13 @@ fn match_dotenv_with_base(news: &mut [New<'_>]) {
         });
         new.was = most_like(counterparts, &new.recorded).or(new.was);
     }
+}
+
+/// Whether `COMPOSE_FILE` chooses these files in one revision, and the other has no `.env`. That may only have entered or left git.
+fn may_hide_dotenv(old: &Recorded, new: &Recorded) -> bool {
+    let is_lost =
+        |chosen: &Recorded, other: &Recorded| chosen.basis == Basis::Dotenv && !other.reads_env_file;
+    old.files == new.files && (is_lost(old, new) || is_lost(new, old))
 }
 
 /// Whether `chosen` is a `COMPOSE_FILE` with a trial overlay, without which a plain `up` would start `base`.
@@ -244,7 +254,10 @@ fn match_rest(reader: &mut Reader<'_>, all: &mut [Started], news: &mut [New<'_>]
         if in_use.clone().any(|(_, old)| differ_by_guessed_test_overlay(old, &new.recorded)) {
             continue;
         }
-        let gone = most_like(in_use.clone().filter(|(was, _)| !continued.contains(was)), &new.recorded);
+        // A start with a trial overlay runs beside an assumed base, and does not take its place.
+        let is_open =
+            |(was, old): &&Old| !(continued.contains(was) || old.is_assumed && new.start.has_trial_overlay);
+        let gone = most_like(in_use.clone().filter(is_open), &new.recorded);
         let had_stages = distinct(in_use.clone().map(|(was, _)| *was)).len() > 1;
 
         new.was = match (gone, new.start.basis) {
@@ -252,6 +265,9 @@ fn match_rest(reader: &mut Reader<'_>, all: &mut [Started], news: &mut [New<'_>]
             // Nothing shows that the base takes the place of a deployment on another machine.
             (Some((_, old)), _) if old.is_remote && new.start.is_assumed => None,
             (Some(_), _) => gone,
+            (None, Basis::Stacked) if new.start.has_trial_overlay => {
+                most_like(in_use.filter(|(_, old)| extends_trial(old, &new.recorded)), &new.recorded)
+            }
             (None, _) if new.start.has_trial_overlay => None,
             // Such an overlay may well go on top of what runs.
             (None, Basis::Stacked | Basis::Mentioned) => most_like(in_use, &new.recorded),
@@ -283,6 +299,14 @@ fn differ_by_guessed_test_overlay(old: &Recorded, new: &Recorded) -> bool {
         && fewer.files.len() < more.files.len()
         && fewer.files.iter().all(|file| more.files.contains(file))
         && more.files.iter().filter(|file| !fewer.files.contains(file)).all(is_test_overlay)
+}
+
+/// Whether `new` is a start with a trial overlay that has gained an overlay of another kind, such as `compose.jmx.yml`.
+fn extends_trial(old: &Recorded, new: &Recorded) -> bool {
+    let is_for_stage = |file: &String| stage_in(&path::relative(file, &new.folder)).is_some();
+    old.has_trial_overlay
+        && old.files.iter().all(|file| new.files.contains(file))
+        && !new.files.iter().filter(|file| !old.files.contains(file)).any(is_for_stage)
 }
 
 /// A new command shows that the earlier stack was a wrong guess. That is no change to what runs.

@@ -71,11 +71,9 @@ fn users(sources: &Sources, projects: &[Started], base: &[usize], target: &Targe
     let is_for_all =
         !target.is_stage && base.iter().filter_map(|at| projects.get(*at)).any(|one| one.starts.is_assumed());
     let has_no_stage = |one: &Started| stages_of(sources, &one.project).next().is_none();
-    let tests: [&dyn Fn(&Started) -> bool; 5] = [
+    let tests: [&dyn Fn(&Started) -> bool; 4] = [
         &|one| one.starts.all.iter().any(|start| own.is_some_and(|own| is_started_with(sources, start, own))),
         &|one| has_overlay_for(sources, &one.project, target),
-        // `COMPOSE_FILE` shows which files the hosts run, as a command does.
-        &|one| is_for_all && one.starts.basis() == Basis::Dotenv,
         &|one| one.starts.basis() != Basis::BaseAlone && (is_for_all || has_no_stage(one)),
         &|one| one.starts.basis() != Basis::BaseAlone || base.len() == 1,
     ];

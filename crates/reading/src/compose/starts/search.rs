@@ -190,8 +190,7 @@ impl Search<'_, '_> {
         }
         // A command that may get further files does not show which of them run.
         other_commands.retain(|start| start.basis != Basis::BaseAlone);
-        let is_base_by_name = by_name::is_for_base(path::file_name(&stack.project.folder))
-            || by_name::is_base_file(path::file_name(self.finder.store.sources.name(base.file)));
+        let is_base_by_name = by_name::is_for_base(path::file_name(&stack.project.folder));
         if is_base_by_name && Overlays::of(&rest).of_nodes.is_empty() {
             return;
         }
