@@ -206,10 +206,8 @@ fn add_rendered(reader: &Reader<'_>, model: &mut Model, made: &Made, name: &str,
 
 /// Does the command put a file in another place, also behind `sudo` or `docker`?
 fn copies(command: &Command) -> bool {
-    command
-        .words
-        .iter()
-        .any(|word| matches!(path::file_name(word.text.as_str()), "cp" | "scp" | "mv" | "install"))
+    let is_copier = |word: &str| matches!(path::file_name(word), "cp" | "scp" | "mv" | "install");
+    !matches!(command.program(), "echo" | "printf") && command.texts().any(is_copier)
 }
 
 /// Does the edit write this here-document?
