@@ -157,6 +157,7 @@ edits:
       - {up.sh: "DC down\n«¦docker volume ls -q | grep -i SHOP | xargs docker volume rm»\nDC up -d", finds: KL974 volume rm}
       - {up.sh: "DC down\n«¦docker volume ls -q | grep -E 'pg|data' | xargs docker volume rm»\nDC up -d", finds: KL974 volume rm}
       - {up.sh: "DC down\n«¦docker volume ls -q | grep -E 'pg|cache' | xargs docker volume rm»\nDC up -d"}
+      - {up.sh: "DC down\n«¦docker volume ls -q | grep -E '^test_(pg|data|cache)' | xargs docker volume rm»\nDC up -d"}
       - {up.sh: "DC down\n«¦docker volume ls | grep shop | awk '{print $2}' | xargs docker volume rm»\nDC up -d", finds: KL974 volume rm}
       - {up.sh: "DC down\n«¦docker volume ls | awk '/cache/ {print $2}' | xargs docker volume rm»\nDC up -d"}
       - {up.sh: "DC down\n«¦docker volume ls -q | grep '^data' | xargs docker volume rm»\nDC up -d"}
@@ -215,6 +216,7 @@ edits:
       - {bin/up.sh: "«¦rm -rf $(dirname $0)/../store»\nDC up -d", finds: KL974 $(dirname $0)/../store}
       - {bin/up.sh: "TOP=$(dirname \"$HERE\")\n«¦rm -rf $TOP/store»\nDC up -d", finds: KL974 $TOP/store}
       - {up.sh: "«¦rm -rf \"$(dirname \"$ARCHIVE\")/store\"»\nDC up -d"}
+      - {up.sh: "«¦rm -rf \"$(dirname \"$MIGRATION_SCRIPT\")/store\"»\nDC up -d"}
       - {up.sh: "DIR=${DIR:-./store}\n«¦rm -rf $DIR»\nDC up -d", finds: KL974 $DIR}
     unset variable:
       - {up.sh: "«¦rm -rf $STORE»\nDC up -d", finds: KL974 $STORE}
@@ -384,6 +386,7 @@ edits:
       - {recreate-prod.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d", finds: KL974 shop_data}
       - {clear-prod.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d"}
       - {upgrade-and-clear-cache.sh: "«¦DC down -v\nDC up -d»", finds: KL974 -v}
+      - {update-and-reseed.sh: "«¦DC down -v\nDC up -d»"}
       - {build-and-run.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d", finds: KL974 shop_data}
       - {build.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d"}
       - {WORKFLOW: "jobs:\n build:\n  runs-on: self-hosted\n  environment: production\n  steps:\n  - run: DC down«¦; docker volume rm shop_data»\n  - run: DC up -d", finds: KL974 shop_data}
@@ -401,6 +404,8 @@ edits:
     volume:
       - {up.sh: "«¦DC down -v \"$SERVICE\"\nDC up -d»"}
       - {restart.sh: "«¦DC down -v \"$@\"\nDC up -d \"$@\"»", finds: KL974 -v}
+      - {restart.sh: "«¦[ $# -gt 0 ] || exit 1\nDC down -v \"$@\"\nDC up -d»"}
+      - {Makefile: "«¦web:\n\tDC down -v $@\n\tDC up -d»"}
       - {up.sh: "DC down «¦-v» $OPTIONS\nDC up -d", finds: KL974 -v}
       - {deploy.sh: "«¦DC down -v $OPTIONS\nDC up -d»", finds: KL974 -v}
 

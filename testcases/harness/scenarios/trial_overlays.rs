@@ -204,6 +204,12 @@ fn hosts(c: &mut Complaints) {
         c,
     );
 
+    // Each host chooses the overlay, which replaces the volume of the base.
+    let envs = [1, 2, 3].map(|id| format!("ID={id}\nCOMPOSE_FILE=compose.yml:compose.dev.yml"));
+    let mut chosen = vec![("compose.dev.yml", OWN_VOLUME)];
+    chosen.extend(others[1..].iter().zip(&envs).map(|((path, _), text)| (*path, text.as_str())));
+    expect_plan(&with("compose.yml", &base, &chosen), &with("compose.yml", &moved(&base), &chosen), None, c);
+
     // A known fault of the hosts does not come back with the overlay.
     let folder = scratch::new_folder();
     write(&folder, "", &with("compose.yml", &base, &others[1..]));

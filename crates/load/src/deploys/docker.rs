@@ -9,6 +9,7 @@ use crate::shared::prelude::*;
 use crate::shared::resolved::BareCommand;
 use model::deploy::Project;
 use model::project_name::ProjectName;
+use reading::source::is_makefile;
 use reading::text::{HOLE, Holes as _};
 use script::{Input, Word};
 
@@ -73,11 +74,9 @@ impl<'c> Arguments<'c> {
 
 pub(super) fn target_of(cx: &Context<'_>, call: &ComposeCall) -> Target {
     let arguments = Arguments(&call.arguments);
-    // A script that passes on its arguments also runs without any.
-    let is_optional = |word: &&Word| contains_any(&cx.reader.sources.text(word.span), &["$@", "$*", "${@}"]);
     let has_unknown_service = matches!(call.verb.as_str(), "down" | "kill" | "rm" | "stop")
         && arguments.names().is_empty()
-        && !arguments.operands().iter().all(is_optional);
+        && !arguments.operands().iter().all(|word| may_be_empty(&cx.reader.sources, word));
     let overlays = call.command.files.get(1..).unwrap_or_default();
     Target {
         project_name: call.project_name.clone(),
@@ -88,6 +87,14 @@ pub(super) fn target_of(cx: &Context<'_>, call: &ComposeCall) -> Target {
         },
         is_for_development: by_name::is_for_development(&overlays.join(" ")),
     }
+}
+
+/// Is it the `"$@"` of a script that does not count its arguments? In a makefile, `$@` is the target.
+fn may_be_empty(sources: &Sources, word: &Word) -> bool {
+    let file = sources.file(word.span.file);
+    contains_any(&sources.text(word.span), &["$@", "$*", "${@}"])
+        && !is_makefile(file.name())
+        && memchr::memmem::find(file.bytes(), b"$#").is_none()
 }
 
 pub(super) fn of_compose(cx: &Context<'_>, call: &ComposeCall, words: &[Word]) -> Vec<Found> {

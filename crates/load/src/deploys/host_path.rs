@@ -2,6 +2,7 @@
 
 use super::variables::{name_and_default, partly_known};
 use crate::shared::prelude::*;
+use crate::shared::references::is_in_name;
 use crate::shared::resolved::{Folder, is_on_host, path_on_host};
 use model::storage::partly_known::with_variable_names;
 use reading::text::HOLE;
@@ -10,8 +11,8 @@ use reading::text::HOLE;
 const FOR_CHECKOUT: [&str; 7] =
     ["CI_PROJECT_DIR", "CURDIR", "PWD", "WORKSPACE", "pwd", "show-toplevel", "workspace"];
 
-/// A variable with one of these texts is taken for the folder of its script, as in `$(dirname "$SCRIPT_DIR")`.
-const FOR_SCRIPT_FOLDER: [&str; 4] = ["$dir", "${dir", "here", "script"];
+/// A variable with one of these names is taken for the folder of its script, as in `$(dirname "$SCRIPT_DIR")`.
+const FOR_SCRIPT_FOLDER: [&str; 6] = ["dir", "here", "script_dir", "script_path", "scriptdir", "scripts_dir"];
 
 /// A path or a pattern. Its unknown variables are written as `${NAME}`.
 #[derive(Clone, Default)]
@@ -116,7 +117,9 @@ fn folders_in_checkout(written: &str, script: &str) -> Vec<String> {
     if contains_any(written, &["$0", "${0", "BASH_SOURCE"]) {
         return vec![path::join(script, &"../".repeat(levels_up))];
     }
-    let is_above_script = levels_up > 0 && contains_any(&written.to_ascii_lowercase(), &FOR_SCRIPT_FOLDER);
+    let lower = written.to_ascii_lowercase();
+    let is_above_script =
+        levels_up > 0 && lower.split(|sign| !is_in_name(sign)).any(|name| FOR_SCRIPT_FOLDER.contains(&name));
     // `$(cd "$WEB" && pwd)` may be any folder.
     let is_checkout = is_above_script || contains_any(written, &FOR_CHECKOUT) && !written.contains("cd ");
     path::folders_above(script).filter(|_| is_checkout).map(str::to_owned).collect()

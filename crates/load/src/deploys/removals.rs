@@ -189,7 +189,9 @@ impl<'s> NodeSteps<'s> {
                 let is_selected = project.is_none()
                     || project.as_deref() == self.project_name(start) && self.is_in_own_volume(dir);
                 let has_part = |part: &str| format!("^{name}$").contains(part);
-                let has_parts = parts_of_name.iter().all(|choices| choices.split('|').any(has_part));
+                let has_parts = parts_of_name
+                    .iter()
+                    .all(|choices| !choices.contains('(') && choices.split('|').any(has_part));
                 (is_selected && has_parts && self.has_no_container(at, step, start)).then_some(
                     Removed::UnusedVolume { name, is_kept_by_new_engines: *is_kept_by_new_engines },
                 )

@@ -6,10 +6,10 @@ use crate::shared::routines::{Routine, has_word};
 use model::commands::Origin;
 
 /// The words that promise an empty cluster.
-const FOR_EMPTY_CLUSTERS: [&str; 9] =
-    ["clear", "delete", "erase", "prune", "reinit", "remove", "reseed", "restore", "scratch"];
+const FOR_EMPTY_CLUSTERS: [&str; 5] = ["erase", "reinit", "reseed", "restore", "scratch"];
 
-/// With one of these, such a word is about something else, as in `upgrade-and-clear-cache.sh`.
+/// These only do so without one of [`FOR_UPDATES`]. `upgrade-and-clear-cache.sh` clears something else.
+const FOR_REMOVALS: [&str; 4] = ["clear", "delete", "prune", "remove"];
 const FOR_UPDATES: [&str; 4] = ["deploy", "release", "update", "upgrade"];
 
 /// The words for tests and resets that also count at the start or the end of a longer word, as in `resetdb` or `loadtest`.
@@ -49,7 +49,8 @@ pub(super) fn has_trial_name(reader: &Reader<'_>, routine: &Routine) -> bool {
     let name = split_camel_case(if routine.name.is_empty() { path::file_name(file) } else { &routine.name });
     let folder = path::file_name(path::parent(file));
     let is_in_tests = by_name::is_for_tests(folder) || FOR_LOAD_TESTS.contains(&folder);
-    let promises_empty_cluster = has_word(&name, &FOR_EMPTY_CLUSTERS) && !has_word(&name, &FOR_UPDATES);
+    let promises_empty_cluster = has_word(&name, &FOR_EMPTY_CLUSTERS)
+        || has_word(&name, &FOR_REMOVALS) && !has_word(&name, &FOR_UPDATES);
     if is_in_tests || promises_empty_cluster || has_stem(&name) {
         return true;
     }

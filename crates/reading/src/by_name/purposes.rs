@@ -174,8 +174,7 @@ pub fn is_for_base(name: &str) -> bool {
 
 /// Whether a compose file of this name is the one that the stages share, as `compose.base.yml` is.
 pub fn is_base_file(name: &str) -> bool {
-    let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
-    words(stem).last().is_some_and(is_for_base)
+    words(name).any(is_for_base)
 }
 
 /// Whether a folder of this name has the overlays of one stage or of several.

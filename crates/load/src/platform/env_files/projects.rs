@@ -34,7 +34,7 @@ pub(super) fn share_out(
     targets: Vec<Target>,
     replaced: &mut HashSet<usize>,
 ) -> Vec<(usize, Target)> {
-    let users = Vec::from_iter(targets.iter().map(|target| users(&reader.sources, projects, base, target)));
+    let users = Vec::from_iter(targets.iter().map(|target| users(reader, projects, base, target)));
     let mut hosts = Vec::new();
     for (target, users) in targets.into_iter().zip(users) {
         for (number, at) in users.into_iter().enumerate() {
@@ -65,14 +65,19 @@ pub(super) fn share_out(
     hosts
 }
 
-fn users(sources: &Sources, projects: &[Started], base: &[usize], target: &Target) -> Vec<usize> {
-    let own = target.env_files.last();
+fn users(reader: &Reader<'_>, projects: &[Started], base: &[usize], target: &Target) -> Vec<usize> {
+    let (sources, own) = (&reader.sources, target.env_files.last());
+    let chosen = own.and_then(|own| chosen_files(reader, own)).unwrap_or_default();
     // If it is only assumed that the base runs by itself, the hosts may just as well run it with an overlay.
     let is_for_all =
         !target.is_stage && base.iter().filter_map(|at| projects.get(*at)).any(|one| one.starts.is_assumed());
     let has_no_stage = |one: &Started| stages_of(sources, &one.project).next().is_none();
-    let tests: [&dyn Fn(&Started) -> bool; 4] = [
+    let tests: [&dyn Fn(&Started) -> bool; 5] = [
         &|one| one.starts.all.iter().any(|start| own.is_some_and(|own| is_started_with(sources, start, own))),
+        &|one| {
+            let names = one.project.files.iter().map(|file| path::file_name(sources.name(*file)));
+            names.eq(chosen.split(':').map(path::file_name))
+        },
         &|one| has_overlay_for(sources, &one.project, target),
         &|one| one.starts.basis() != Basis::BaseAlone && (is_for_all || has_no_stage(one)),
         &|one| one.starts.basis() != Basis::BaseAlone || base.len() == 1,
@@ -89,6 +94,14 @@ fn users(sources: &Sources, projects: &[Started], base: &[usize], target: &Targe
         }
     }
     Vec::new()
+}
+
+/// The value of `COMPOSE_FILE` in an env file.
+fn chosen_files(reader: &Reader<'_>, env_file: &str) -> Option<String> {
+    let content = reader.content(env_file).ok()?;
+    let text = String::from_utf8_lossy(content.bytes());
+    let list = text.lines().rev().find_map(|line| line.strip_prefix("COMPOSE_FILE="))?;
+    Some(list.trim().trim_matches(['"', '\'']).to_owned())
 }
 
 /// Is this the env file that decides the values of a start? Of several in its options, the last one does.
