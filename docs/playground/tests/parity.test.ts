@@ -35,9 +35,11 @@ function compare(source: string): void {
   const program = spawnSync(KRAFTLINT, ["--format=json", "cluster"], { cwd, encoding: "utf8", maxBuffer: 1e9 });
   rmSync(temporary, { recursive: true });
 
+  // The program adds its PATH to the commands that a help names. The page has no command line.
+  const expected = program.stdout.replaceAll("`kraftlint changes cluster`", "`kraftlint changes`");
   const json = folder.json();
   if (json === undefined) equal(program.status, 2, source);
-  else deepEqual([source, JSON.parse(json)], [source, JSON.parse(program.stdout)]);
+  else deepEqual([source, JSON.parse(json)], [source, JSON.parse(expected)]);
 }
 
 void test("the examples", () => {
