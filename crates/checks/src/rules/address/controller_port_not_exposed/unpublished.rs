@@ -77,7 +77,7 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
         finding = finding.advise(remark);
     }
     let port = PortToOpen { node: node.at, host_port, container_port, replacement };
-    finding = finding.advise(Advice::OpenPort(port));
+    finding = controller.with_holder_of_port(cx, finding.advise(Advice::OpenPort(port)));
 
     // A name server may have the address of the container for a name.
     let is_name = !address::is_ip(host.as_str()) && !address::is_docker_host(host.as_str());
@@ -131,6 +131,23 @@ impl Controller<'_> {
             None => Finding::new(Code::KL240, process.name.span(), message).label("publishes no ports"),
         };
         publish(cx, node, process, (host_port, container_port), false, finding)
+    }
+
+    /// Names the other service of the project that has the host port, because publishing it twice fails.
+    fn with_holder_of_port(&self, cx: &Context<'_>, finding: Finding) -> Finding {
+        let port = self.host_port;
+        let Some(project) = cx.model.deployment_of(self.node.process) else { return finding };
+        for other in project.processes.iter().filter(|other| !std::ptr::eq(*other, self.process)) {
+            let mut entries = other.instance.ports.iter();
+            if let Some(entry) = entries.find(|entry| entry.protocol == "tcp" && entry.publishes(port)) {
+                let name = &other.name;
+                return finding.related_text(&entry.text, format!("{name} has this host port")).advise(format!(
+                    "{name} already publishes port {port}, and two containers cannot share it. So also move {name} to \
+                     another host port, or move the controller instead and change every voter list to match."
+                ));
+            }
+        }
+        finding
     }
 
     fn wrongly_published(&self, entry: &Port) -> Finding {
