@@ -417,6 +417,30 @@ fn large_message(c: &mut Complaints) {
     c.has(&explain(BROKER), &["A broker rejected", "max.message.bytes", "message.max.bytes"]);
     c.has(&explain("RecordTooLargeException"), &["does not say whether", "Usual causes"]);
 
+    let of_franz_go = "MESSAGE_TOO_LARGE: The request included a message larger than the max message size the server will accept";
+    for (line, wanted) in [
+        (
+            format!("{of_franz_go} (uncompressed_bytes=2500000)"),
+            "Set ProducerBatchMaxBytes to at least 2500000",
+        ),
+        (
+            format!("{of_franz_go} (uncompressed_bytes=2500000, compressed_bytes=2400000)"),
+            "A broker rejected",
+        ),
+        (format!("{of_franz_go}."), "the producer's ProducerBatchMaxBytes, the broker's"),
+        (
+            "kafka server: Message was too large, server rejected it to avoid allocation error".to_owned(),
+            "the producer's Producer.MaxMessageBytes, the broker's",
+        ),
+        (
+            "[10] Message Size Too Large: the server has a configurable maximum message size to avoid"
+                .to_owned(),
+            "the producer's BatchBytes, the broker's",
+        ),
+    ] {
+        c.has(&explain(&line), &[wanted]);
+    }
+
     let node = single_node("localhost", "", 9092);
     run::write(&folder, "compose.yml", &node);
     c.has(&explain(BROKER), &["set KAFKA_MESSAGE_MAX_BYTES to", "is not set for events; the default"]);

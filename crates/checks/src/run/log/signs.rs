@@ -176,8 +176,13 @@ pub(super) const SIGNS: &[Sign] = &[
     Sign {
         name: "record-too-large",
         kind: Kind::Cause,
-        // librdkafka (`rdkafka.c`) and kafka-python (`producer/kafka.py`) have one error for both limits.
-        lines: &["Broker: Message size too large", "MSG_SIZE_TOO_LARGE", "MessageSizeTooLargeError"],
+        // librdkafka (`rdkafka.c`), kafka-python (`producer/kafka.py`) and kafka-go (`error.go`) have one error for both limits.
+        lines: &[
+            "Broker: Message size too large",
+            "MSG_SIZE_TOO_LARGE",
+            "MessageSizeTooLargeError",
+            "Message Size Too Large: the server has a configurable maximum message size",
+        ],
         meaning: "The message exceeds the size limit of the producer, the topic or the broker.",
     },
     Sign {

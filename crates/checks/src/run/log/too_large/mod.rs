@@ -56,7 +56,7 @@ impl TooLarge {
 
     /// Whether the log shows if the producer or a broker rejected the message.
     pub fn shows_side(&self) -> bool {
-        self.0.side != Side::Unknown
+        !matches!(self.0.side, Side::Unknown(_))
     }
 
     /// Who rejected the message, and because of which limit.
@@ -76,7 +76,7 @@ impl TooLarge {
                 ),
                 Some(DEFAULT_LIMIT),
             ),
-            Side::Unknown => (
+            Side::Unknown(_) => (
                 "A message was too large. This line does not say whether the producer or a broker rejected it."
                     .to_owned(),
                 None,
@@ -92,11 +92,10 @@ impl TooLarge {
         let (shown, help) = match self.0.side {
             Side::Producer(key) => self.for_producer(key, &limits.all),
             Side::Broker => self.for_broker(&limits.all),
-            Side::Unknown => {
+            Side::Unknown(key) => {
                 let help = format!(
-                    "Raise every limit that is below your largest message: the producer's {MAX_REQUEST_SIZE} \
-                     ({MESSAGE_MAX_BYTES} in librdkafka), the broker's {MESSAGE_MAX_BYTES}, and the topic's \
-                     {MAX_MESSAGE_BYTES} if it sets one."
+                    "Raise every limit that is below your largest message: the producer's {key}, the broker's \
+                     {MESSAGE_MAX_BYTES}, and the topic's {MAX_MESSAGE_BYTES} if it sets one."
                 );
                 (Vec::from_iter(limits.all.iter().filter(|limit| limit.level != Level::Buffer)), help)
             }

@@ -1,7 +1,8 @@
 //! What a log says about a message that was too large.
 //!
 //! Sources: `KafkaProducer.ensureValidRecordSize`, `Errors.MESSAGE_TOO_LARGE` and `UnifiedLog` in Kafka, `producer/kafka.py` in
-//! kafka-python, and `async_producer.go` in Sarama. A broker sends the same error for its own limit and for that of a topic.
+//! kafka-python, and `async_producer.go` in Sarama. A broker sends the same error for its own limit and for that of a topic. franz-go,
+//! kafka-go and Sarama 1.38 to 1.41.0 also use the broker's words for their own limit.
 
 use crate::base::diagnostic::Code;
 use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
@@ -17,18 +18,27 @@ pub(super) enum Side {
     /// The producer, because of the setting with this name.
     Producer(&'static str),
     Broker,
-    Unknown,
+    /// Either of them. The text names the producer's limit.
+    Unknown(&'static str),
 }
 
+const OF_ANY_PRODUCER: &str = "max.request.size (message.max.bytes in librdkafka)";
+const OF_FRANZ_GO: &str = "ProducerBatchMaxBytes";
+
+/// franz-go 1.22 adds this size to its error, and a second one if a broker has rejected the batch.
+const UNCOMPRESSED: &str = "(uncompressed_bytes=";
+
 /// The phrases that show the side, in lower case and without spaces.
-const PHRASES: [(&str, Side); 11] = [
+const PHRASES: [(&str, Side); 13] = [
     ("max.request.sizeconfiguration", Side::Producer(MAX_REQUEST_SIZE)),
     ("buffer.memoryconfiguration", Side::Producer(BUFFER_MEMORY)),
     ("max_request_sizeconfiguration", Side::Producer("max_request_size")),
     ("buffer_memoryconfiguration", Side::Producer("buffer_memory")),
     ("configuredproducer.maxmessagebytes", Side::Producer("Producer.MaxMessageBytes")),
     ("largerthanthemaxmessagesize", Side::Broker),
-    ("messagewastoolarge,serverrejected", Side::Broker),
+    ("messagewastoolarge,serverrejected", Side::Unknown("Producer.MaxMessageBytes")),
+    ("messagesizetoolarge:theserverhas", Side::Unknown("BatchBytes")),
+    ("message_too_large:therequestincluded", Side::Unknown(OF_FRANZ_GO)),
     ("message_too_large", Side::Broker),
     ("whichexceedsthemaximumconfigured", Side::Broker),
     ("recordbatchsizeintheappendto", Side::Broker),
@@ -44,7 +54,7 @@ const SERIALIZED: &str = "byteswhenserialized";
 /// Old consumers raise the same exception for their own limit.
 const OF_CONSUMER: &str = "largerthanthefetchsize";
 
-const BEFORE_SIZE: [&str; 3] = ["themessageis", "batchsizeis", "maxmessagebytes:"];
+const BEFORE_SIZE: [&str; 4] = ["themessageis", "batchsizeis", "maxmessagebytes:", UNCOMPRESSED];
 const BEFORE_LIMIT: [&str; 4] =
     ["whichislargerthan", "configuredvalueof", "configuredsizeof", "configuredmessagesizeof"];
 
@@ -82,7 +92,7 @@ impl Rejection {
                 rejection.limit = limit.or_else(|| number_after(text, &format!(":{}>", size?)));
             }
             Side::Broker => rejection.size = size.or_else(|| number_before(text, "byteswhichexceeds")),
-            Side::Unknown => (rejection.size, rejection.limit) = (None, None),
+            Side::Unknown(_) => (rejection.size, rejection.limit) = (None, None),
         }
         Some(rejection)
     }
@@ -93,7 +103,7 @@ impl Rejection {
         match self.side {
             Side::Producer(_) => matches!(rule, Code::KL613 | Code::KL963),
             Side::Broker => rule == Code::KL876 || (rule == Code::KL613 && !may_be_offsets),
-            Side::Unknown => false,
+            Side::Unknown(_) => false,
         }
     }
 }
@@ -111,14 +121,22 @@ fn joined<'l>(lines: impl Iterator<Item = &'l &'l str>) -> String {
 /// The side that the first phrase in `text` shows, and the position of that phrase.
 fn side_in(text: &str) -> Option<(Side, usize)> {
     let found = PHRASES.iter().filter_map(|(phrase, side)| Some((*side, text.find(phrase)?)));
-    if let Some(first) = found.min_by_key(|(_, at)| *at) {
-        return Some(first);
+    match found.min_by_key(|(_, at)| *at) {
+        Some((Side::Unknown(OF_FRANZ_GO), at)) => return Some((side_for_franz_go(text), at)),
+        Some(first) => return Some(first),
+        None => {}
     }
     if text.contains(SERIALIZED) {
         let key = if text.contains("totalmemorybuffer") { BUFFER_MEMORY } else { MAX_REQUEST_SIZE };
         return Some((Side::Producer(key), text.len()));
     }
-    ERRORS.iter().any(|error| text.contains(error)).then_some((Side::Unknown, text.len()))
+    ERRORS.iter().any(|error| text.contains(error)).then_some((Side::Unknown(OF_ANY_PRODUCER), text.len()))
+}
+
+fn side_for_franz_go(text: &str) -> Side {
+    let Some((_, sizes)) = text.split_once(UNCOMPRESSED) else { return Side::Unknown(OF_FRANZ_GO) };
+    let has_one_size = sizes.trim_start_matches(|sign: char| sign.is_ascii_digit()).starts_with(')');
+    if has_one_size { Side::Producer(OF_FRANZ_GO) } else { Side::Broker }
 }
 
 fn number_after(text: &str, mark: &str) -> Option<i64> {
