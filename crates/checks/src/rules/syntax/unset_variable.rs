@@ -66,6 +66,15 @@ pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&st
                  host too, as {} does.",
                 cx.sources.name(file)
             ));
+        } else if let Some(own) = deployment.env_files.last()
+            && let Some(entry) = cluster_id_of_other_host(cx, at, &plain, name)
+        {
+            finding = finding.severity(Severity::Warning).related(entry, "another host sets it").help(format!(
+                "Without {name}, the node does not get the cluster id of the others, so it cannot join them. Copy that \
+                 line from {} into {}.",
+                cx.sources.name(entry.file),
+                cx.sources.name(*own)
+            ));
         }
         out.push(finding);
     }
@@ -98,11 +107,27 @@ fn image_of_other_host(cx: &WholeRun<'_>, at: DeploymentRef, spans: &[Span], nam
         let tag = image.slice().rsplit_once(b':').map_or(image.slice(), |(_, tag)| tag);
         tag.is_all_hole() && spans.contains(&tag.span())
     };
-    let peers = cx.cluster_around(cx.model.nodes_of(at).find(needs_it)?);
+    Some(set_for_peer(cx, cx.model.nodes_of(at).find(needs_it)?, name)?.file)
+}
+
+/// If the variable is the cluster id of a node: where an env file sets it for another node of the cluster.
+fn cluster_id_of_other_host(
+    cx: &WholeRun<'_>,
+    at: DeploymentRef,
+    spans: &[Span],
+    name: &str,
+) -> Option<Span> {
+    let needs_it = |node: &&Node| matches!(node.cluster_ids.as_slice(), [id] if spans.contains(&id.span));
+    set_for_peer(cx, cx.model.nodes_of(at).find(needs_it)?, name)
+}
+
+/// The place in an env file that sets the variable for a node in the cluster of `node`.
+fn set_for_peer(cx: &WholeRun<'_>, node: &Node, name: &str) -> Option<Span> {
+    let peers = cx.cluster_around(node);
     let projects = peers.iter().filter_map(|peer| cx.model.deployment_of(peer.process));
     let entry =
         projects.flat_map(|project| &project.env_entries).find(|entry| entry.name.as_str() == name)?;
-    Some(entry.name.file())
+    Some(entry.name.span())
 }
 
 /// The `env_file` of a service that sets the variable. The compose file may override that value.
