@@ -15,7 +15,7 @@ pub struct SizeLimits {
     pub with_default: HashMap<ClusterRef, DefaultProducer>,
     /// The limits that code or another tool may give to the topics of each cluster.
     pub topics: HashMap<ClusterRef, Vec<LikelyTopic>>,
-    /// The topics to which each source file with a limit sends.
+    /// For each file with a limit, the topics to which its code or its module sends.
     pub sent_to: HashMap<FileId, Vec<Text>>,
     /// The other limits near each cluster.
     pub nearby: HashMap<ClusterRef, NearbyLimits>,
@@ -134,7 +134,7 @@ pub struct NearbyLimits {
     pub has_producer: bool,
     /// The lowest that may be a topic's or a broker's.
     pub least_accepted: Option<LooseLimit>,
-    /// The first that a producer's library does not have.
+    /// The highest that a producer's library ignores, or else the first that it does not have.
     pub foreign: Option<ForeignKey>,
 }
 
@@ -147,6 +147,8 @@ pub struct ForeignKey {
     pub library: &'static str,
     /// What follows from that, as a clause.
     pub effect: &'static str,
+    /// The limit in bytes, if the library is known to ignore it.
+    pub ignored_bytes: Option<i64>,
     /// What to write instead, as a sentence.
     pub advice: &'static str,
 }
@@ -157,7 +159,8 @@ impl NearbyLimits {
         let both = [other.most_sent, self.most_sent];
         self.most_sent = both.into_iter().flatten().max_by_key(|limit| limit.bytes.unwrap_or(i64::MAX));
         self.has_producer |= other.has_producer;
-        self.foreign = self.foreign.or(other.foreign);
+        self.foreign =
+            [other.foreign, self.foreign].into_iter().flatten().max_by_key(|key| key.ignored_bytes);
 
         let both = [self.least_accepted, other.least_accepted];
         self.least_accepted = both.into_iter().flatten().min_by_key(|limit| limit.bytes);

@@ -139,7 +139,13 @@ impl Finder<'_> {
                 && !libraries.iter().any(|library| self.may_get(library, &mention, path))
             {
                 let (place, advice) = (mention.place, library.advice);
-                let key = ForeignKey { place, library: library.name, effect: MAY_BE_IGNORED, advice };
+                let key = ForeignKey {
+                    place,
+                    library: library.name,
+                    effect: MAY_BE_IGNORED,
+                    ignored_bytes: None,
+                    advice,
+                };
                 return Some((mention, key));
             }
         }

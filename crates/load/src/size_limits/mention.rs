@@ -30,7 +30,7 @@ pub(super) struct Mention {
     pub(super) process: Option<ProcessRef>,
     /// The topic that code creates with it.
     pub(super) topic: Option<String>,
-    /// The producer to which another file hands it compresses.
+    /// Its producer compresses by default, or according to the file to which the limit is handed.
     pub(super) compresses: bool,
 }
 

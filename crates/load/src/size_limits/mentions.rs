@@ -103,8 +103,13 @@ pub(super) fn read(name: Name, code: &Text, outline: &Outline<'_>, path: &str) -
 
     let place = Span::new(code.file(), name.range.clone());
     let creates_topic = owner == Owner::Cluster && by_name::is_source(path);
+    let whole_key = outline.path(at) + &bare(&name.written);
+    // Filebeat and the other Beats use gzip by default.
+    let compresses = whole_key.ends_with("outputkafkamaxmessagebytes")
+        && !outline.has_sibling(at, &["compression", "outputkafkacompression"]);
     Some(Mention {
-        whole_key: outline.path(at) + &bare(&name.written),
+        whole_key,
+        compresses,
         profile: profile(&name, outline),
         clues: vec![outline.clues(at), outline.common_clues()],
         topic: if creates_topic { topics::created_at(code, at, outline.constants()) } else { None },

@@ -17,6 +17,7 @@ mod outline;
 mod owner;
 mod programs;
 mod references;
+mod sends;
 mod spring;
 mod stage;
 mod target;

@@ -97,7 +97,10 @@ fn by_words(name: &Name, level: &[String], distance: usize, is_below_kafka: bool
     if last_of(PRODUCER, level) > last_of(CONSUMER, level) {
         return Some(Owner::Producer);
     }
-    if has(CONSUMER) || (distance <= HEADING && has(PROSE)) {
+    // Vector lists its consumers below `sources`.
+    let is_source =
+        name.is_shared() && distance >= HEADING && level.first().is_some_and(|word| word == "sources");
+    if is_source || has(CONSUMER) || (distance <= HEADING && has(PROSE)) {
         return Some(Owner::Other);
     }
     if has(OUTPUT) && is_below_kafka {

@@ -10,6 +10,7 @@ use super::mentions;
 use super::owner::Owner;
 use super::programs::{Program, Programs, has_codec};
 use super::references::References;
+use super::sends::{Senders, module_of};
 use super::spring::{self, KeyUse, Readers, Run, SpringApplication};
 use super::target::{Target, Targets};
 use super::topics;
@@ -35,6 +36,7 @@ struct Found {
 struct Opened<'m> {
     /// The source files that may start a producer without a limit.
     with_producer: Vec<FileId>,
+    senders: Senders,
     builds: Builds<'m>,
     /// By their folders.
     applications: HashMap<String, SpringApplication>,
@@ -48,7 +50,8 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Cluster
     let with_producer = defaults::open(reader, model);
     let builds = Builds::new(reader, model);
     let applications = spring::read(reader, model, &builds);
-    let found = find(reader, model, clusters, &Opened { with_producer, builds, applications });
+    let senders = Senders::open(reader);
+    let found = find(reader, model, clusters, &Opened { with_producer, senders, builds, applications });
 
     model.loose_limits = found.sent;
     let inferred = Inferred::of_mut(model);
@@ -69,9 +72,9 @@ fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters, opened: &Opened
 
     let known = Known::new(&reader.sources, model, clusters, &named);
     let settings = known.settings();
-    let sources =
-        named.iter().map(|(file, _)| *file).filter(|file| by_name::is_source(reader.sources.name(*file)));
-    let sent_to = sources.map(|file| (file, topics::sent_to(&reader.code(file)))).collect();
+    let with_limit = named.iter().map(|(file, _)| *file);
+    let with_limit = with_limit.chain(settings.iter().map(|(mention, _)| mention.place.file));
+    let sent_to = topics_of(reader, with_limit, &opened.senders);
 
     let (in_tests, named): (Vec<_>, Vec<_>) =
         named.into_iter().partition(|(file, _)| files::is_test_code(reader, model, *file));
@@ -113,6 +116,26 @@ fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters, opened: &Opened
         sorter.add_default(&mention, &producer);
     }
     sorter.finish()
+}
+
+/// The topics to which the code in each file sends. If it has no sends, those of its module.
+fn topics_of(
+    reader: &Reader<'_>,
+    files: impl Iterator<Item = FileId>,
+    senders: &Senders,
+) -> HashMap<FileId, Vec<Text>> {
+    let by_module = senders.topics(reader);
+    let mut by_file = HashMap::default();
+    for file in distinct(files) {
+        let name = reader.sources.name(file);
+        let mut sent_to =
+            if by_name::is_source(name) { topics::sent_to(&reader.code(file)) } else { Vec::new() };
+        if sent_to.is_empty() {
+            sent_to = module_of(name).and_then(|module| by_module.get(module)).cloned().unwrap_or_default();
+        }
+        by_file.insert(file, sent_to);
+    }
+    by_file
 }
 
 struct Sorter<'m> {

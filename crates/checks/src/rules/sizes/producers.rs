@@ -23,7 +23,7 @@ pub(super) struct Producer<'m> {
     pub(super) buffer: Option<i64>,
     /// Empty unless all are known.
     pub(super) topics: Vec<&'m Text>,
-    /// Only the calls in its file name them, so other files may add more.
+    /// Only calls in code name them, so code that was not read may add more.
     pub(super) has_topics_from_code: bool,
     pub(super) reach: &'m Reach,
 }

@@ -83,6 +83,7 @@ impl<'m> Readers<'m> {
             place: mention.place,
             library: if is_springs { "Spring" } else { "the code of the application" },
             effect: if is_springs { "the producer keeps its limit of 1 MiB" } else { MAY_BE_IGNORED },
+            ignored_bytes: mention.size.as_ref().map(|size| size.bytes).filter(|_| is_springs),
             advice: match mention.process {
                 Some(_) => "Set SPRING_KAFKA_PRODUCER_PROPERTIES_MAX_REQUEST_SIZE instead.",
                 None => "Set spring.kafka.producer.properties.max.request.size instead.",

@@ -25,7 +25,9 @@ const FOR_TOPIC: &str =
 
 /// A limit that never takes effect does not show what a producer sends.
 pub(super) fn of_libraries(limits: &Limits<'_>) -> Result<(), Missing> {
-    let Some(ForeignKey { place, library, effect, advice }) = limits.nearby.foreign else { return Ok(()) };
+    let Some(ForeignKey { place, library, effect, advice, .. }) = limits.nearby.foreign else {
+        return Ok(());
+    };
     let what = format!("this line sets a size limit under a name that {library} does not use, so {effect}");
     Err(Missing::to_supply(what, place, advice))
 }

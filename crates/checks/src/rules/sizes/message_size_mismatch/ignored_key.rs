@@ -1,0 +1,22 @@
+//! A producer whose limit is raised under a key that its library ignores.
+
+use crate::base::lookups::client_limits::{DEFAULT_REQUEST, MAX_REQUEST_SIZE};
+use crate::base::prelude::*;
+use model::size_limits::ForeignKey;
+
+/// A lower limit that is ignored rejects no message, so it is no finding.
+pub(super) fn check(cx: &OneCluster<'_>, key: Option<ForeignKey>) -> Option<Finding> {
+    let ForeignKey { place, library, effect, ignored_bytes, advice } = key?;
+    let bytes = ignored_bytes.filter(|bytes| *bytes > DEFAULT_REQUEST)?;
+
+    let message = format!("{library} ignores this limit of {}, so {effect}", size(bytes));
+    let mut finding = Finding::new(Code::KL401, place, &message)
+        .summary(message)
+        .severity(Severity::Warning)
+        .label(format!("not a setting of {library}"))
+        .help("The producer itself rejects larger messages with a RecordTooLargeException.")
+        .advise(advice)
+        .advise("kraftlint assumes that no code of the application reads this key.");
+    finding.size_fault = Some("a producer rejects messages above 1 MiB".to_owned());
+    Some(finding.cluster(cx.at).key(MAX_REQUEST_SIZE))
+}

@@ -1,0 +1,82 @@
+//! The topics to which a module for the JVM sends, in whichever of its source files.
+
+use super::libraries::is_for_jvm;
+use super::topics;
+use crate::shared::code_search;
+use crate::shared::limit_names::has_limit;
+use crate::shared::prelude::*;
+
+const SOURCES: &str = "src/main/";
+
+/// Code with one of these calls a producer.
+const PRODUCERS: [&str; 4] = ["KafkaOperations", "KafkaTemplate", "Producer<", "ProducerRecord"];
+
+/// With one of these, code writes to topics that no plain `send` names.
+const OTHER_WAYS: [&str; 10] = [
+    "::send",
+    "@Outgoing",
+    "@RetryableTopic",
+    "@SendTo",
+    "DeadLetterPublishingRecoverer",
+    "KafkaSink",
+    "StreamBridge",
+    "kafka.streams",
+    "sendAndReceive",
+    "sendDefault",
+];
+
+/// The source files that may send messages.
+#[derive(Default)]
+pub(super) struct Senders(Vec<FileId>);
+
+impl Senders {
+    /// Opens them, unless no module has a limit.
+    pub(super) fn open(reader: &mut Reader<'_>) -> Senders {
+        let mut senders = Senders::default();
+        if !reader
+            .sources
+            .ids()
+            .map(|id| reader.sources.file(id))
+            .any(|file| module_of(file.name()).is_some() && has_limit(file.bytes()))
+        {
+            return senders;
+        }
+        for name in reader.files.listed(&is_for_jvm).iter().filter(|name| module_of(name).is_some()) {
+            let Some(content) = code_search::with_sign(reader, name) else { continue };
+            let text = String::from_utf8_lossy(content.bytes());
+            if (contains_any(&text, &PRODUCERS) || contains_any(&text, &OTHER_WAYS))
+                && !reader.files.is_ignored(name)
+            {
+                senders.0.extend(reader.open(name).ok());
+            }
+        }
+        senders
+    }
+
+    /// The topics of each module, by its folder. An unknown topic is a hole.
+    pub(super) fn topics<'r>(&self, reader: &'r Reader<'_>) -> HashMap<&'r str, Vec<Text>> {
+        let mut by_module = HashMap::<&str, Vec<Text>>::default();
+        for &file in &self.0 {
+            let Some(module) = module_of(reader.sources.name(file)) else { continue };
+            let (code, sent_to) = (reader.code(file), by_module.entry(module).or_default());
+            sent_to.extend(topics::sent_to(&code));
+            if contains_any(code.as_str(), &OTHER_WAYS) {
+                sent_to.push(Text::hole(code.span()));
+            }
+        }
+
+        // A module without settings of its own may be a library, whose sends belong to any of the others.
+        let configured = reader.files.listed(&|file| file.contains("src/main/resources/application"));
+        let applications: HashSet<&str> = configured.iter().filter_map(|file| module_of(file)).collect();
+        let of_libraries = by_module.iter().filter(|(module, _)| !applications.contains(*module));
+        if of_libraries.flat_map(|(_, sent_to)| sent_to).next().is_some() && by_module.len() > 1 {
+            by_module.clear();
+        }
+        by_module
+    }
+}
+
+/// The folder that has the `src/main` around this file.
+pub(super) fn module_of(file: &str) -> Option<&str> {
+    file.rsplit_once(SOURCES).map(|(module, _)| module)
+}
