@@ -79,11 +79,17 @@ impl<'m> Readers<'m> {
         }
 
         let is_springs = key.starts_with("spring.kafka.");
+        // Spring passes such a key on, and KL501 reports that the client does not know it.
+        let is_for_client = key.contains(".properties.");
         KeyUse::Unread(ForeignKey {
             place: mention.place,
             library: if is_springs { "Spring" } else { "the code of the application" },
             effect: if is_springs { "the producer keeps its limit of 1 MiB" } else { MAY_BE_IGNORED },
-            ignored_bytes: mention.size.as_ref().map(|size| size.bytes).filter(|_| is_springs),
+            ignored_bytes: mention
+                .size
+                .as_ref()
+                .map(|size| size.bytes)
+                .filter(|_| is_springs && !is_for_client),
             advice: match mention.process {
                 Some(_) => "Set SPRING_KAFKA_PRODUCER_PROPERTIES_MAX_REQUEST_SIZE instead.",
                 None => "Set spring.kafka.producer.properties.max.request.size instead.",
