@@ -53,6 +53,7 @@ pub(crate) fn load_since(
         earlier,
         states: &settings.states,
         is_compared: settings.is_compared,
+        is_strict: nested::all(settings).any(|own| own.strict),
     };
     ::load::load(files, roots, &options)
 }

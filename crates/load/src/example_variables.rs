@@ -1,11 +1,9 @@
 //! The Compose variables that have no value because `.env` is missing, although an example file next to it sets them.
 //!
-//! The values are not used. The summary only names the example file.
+//! `--strict` and comparisons report on the model without the values of examples. Their summary names the file to copy.
 
-use crate::shared::examples::example_of;
+use crate::shared::examples::{as_dotenv_example, example_of, lacks_env_file, variable_at_start};
 use crate::shared::prelude::*;
-use model::Platform;
-use reading::compose::Problem;
 use reading::dotenv;
 use reading::text::HOLE;
 
@@ -13,6 +11,10 @@ pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
     let mut examples = HashMap::default();
     let mut found = HashMap::default();
     for node in model.nodes.iter() {
+        let left_unknown = uses_of_unknown_values(reader, model, node);
+        if !left_unknown.is_empty() {
+            found.insert(node.at, left_unknown);
+        }
         let Some(project) = model.deployment_of(node.process).filter(|one| lacks_env_file(one)) else {
             continue;
         };
@@ -24,18 +26,27 @@ pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
         let example =
             examples.entry(&project.folder).or_insert_with(|| read_example(reader, &project.folder));
         let Some((file, names)) = example else { continue };
-        let places =
-            unknown.into_iter().filter(|place| names.contains(variable(&reader.sources.text(*place))));
+        let places = unknown
+            .into_iter()
+            .filter(|place| names.contains(variable_at_start(&reader.sources.text(*place))));
         found.insert(node.at, Vec::from_iter(places.map(|place| (place, file.clone()))));
     }
     Inferred::of_mut(model).set_in_examples = found;
 }
 
-/// Whether Compose got no env file for the project. If a command names a missing one, a new `.env` would not help.
-fn lacks_env_file(project: &Deployment) -> bool {
-    matches!(project.platform, Platform::Compose)
-        && project.env_files.is_empty()
-        && !project.problems.iter().any(|problem| matches!(problem, Problem::NotSeen(_)))
+/// The values that a node's example leaves to each host, and the places that use them, each with the path of that example.
+fn uses_of_unknown_values(reader: &Reader<'_>, model: &Model, node: &Node) -> Vec<(Span, String)> {
+    let own = model.deployment_of(node.process).and_then(|project| project.env_files.last());
+    let Some((example, process)) =
+        own.and_then(|file| as_dotenv_example(reader, *file)).zip(model.process_of(node))
+    else {
+        return Vec::new();
+    };
+    let uses = process.values().flat_map(|value| value.slice().uses());
+    let mut places =
+        Vec::from_iter(uses.filter(|one| example.unknown.contains(&*one.name)).map(|one| one.span));
+    places.extend(unknown_values(model, node).into_iter().filter(|place| Some(&place.file) == own));
+    places.into_iter().map(|place| (place, example.path.clone())).collect()
 }
 
 /// The places of the unknown parts of a node's image and environment.
@@ -61,10 +72,4 @@ fn read_example(reader: &Reader<'_>, folder: &str) -> Option<(String, HashSet<St
     let mut entries = dotenv::parse(file, sources.file(file).content()).entries;
     entries.retain(|entry| entry.value.as_ref().is_some_and(|value| !value.text.as_str().is_empty()));
     Some((name, entries.iter().map(|entry| entry.key.as_str().to_owned()).collect()))
-}
-
-/// The name in `${NAME}`, `${NAME:?error}` or `$NAME`.
-fn variable(written: &str) -> &str {
-    let rest = written.strip_prefix('$').unwrap_or_default().trim_start_matches('{');
-    rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next().unwrap_or_default()
 }

@@ -40,6 +40,8 @@ pub struct Options<'s> {
     pub states: &'s [StateFolder],
     /// Two revisions are compared, so the passwords in variables count for logins.
     pub is_compared: bool,
+    /// `--strict` applies to some of the files, so an example of `.env` fills no gap.
+    pub is_strict: bool,
     /// The model also gets its `inputs`.
     pub is_for_plan: bool,
     /// A project also gets a stage with the values that each of its known starts replaces.

@@ -13,6 +13,7 @@ use crate::{
 };
 use model::finished::{Finished, View};
 use model::{Loaded, Places};
+use reading::compose;
 use reading::source::Filtered;
 
 /// Reads everything below `roots` and builds the model.
@@ -29,7 +30,39 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
             View::others(&mut loaded.model).push((view, load_view(view, files, roots, options)));
         }
     }
-    loaded
+
+    // Editing an example changes nothing that runs, and what was saved from a running cluster is better evidence.
+    if options.is_for_plan || !options.states.is_empty() || !Finished::of(&loaded.model).files.is_empty() {
+        return loaded;
+    }
+    add_dotenv_examples(loaded, files, roots, options)
+}
+
+/// If a missing `.env` has an example, loads the files again with its values. Returns the model to report on, with the other one as
+/// its counterpart.
+fn add_dotenv_examples(
+    without: Loaded,
+    files: &dyn Files,
+    roots: &[String],
+    options: &Options<'_>,
+) -> Loaded {
+    let dotenv_examples = platform::compose::dotenv_examples::find(files, &without);
+    if dotenv_examples.is_empty() {
+        return without;
+    }
+    let compose = &compose::Options { dotenv_examples, ..options.compose.clone() };
+    let with = load_view(View::Both, files, roots, &Options { compose, ..*options });
+    if Inferred::of(&with.model).dotenv_examples.is_empty() {
+        return without;
+    }
+
+    let needs_real_files = options.is_strict || options.is_compared;
+    let (mut reported, mut counterpart) = if needs_real_files { (without, with) } else { (with, without) };
+    for loaded in [&mut reported, &mut counterpart] {
+        platform::compose::dotenv_examples::mark_lines_with_variables(loaded);
+    }
+    *reported.counterpart() = Some(Box::new(counterpart));
+    reported
 }
 
 /// Runs all phases once. `view` says whether the files saved from running nodes fill gaps, win, or are left out.

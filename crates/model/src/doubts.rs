@@ -107,6 +107,9 @@ pub enum About {
         /// All nodes are combined, or all are pods. Such a cluster rarely has more brokers.
         is_likely: bool,
     },
+    /// The node's image is built from the Dockerfile that copies its property file.
+    #[doc(hidden)]
+    BuiltByHand,
 }
 
 /// Something with settings. Clients and neighbours are indexes into the model.

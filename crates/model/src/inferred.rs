@@ -52,10 +52,18 @@ pub struct Inferred {
     pub test_data: HashSet<FileId>,
     /// The containers whose `build` comes from a script, from another service or from `[images]` in `kraftlint.toml`.
     pub built_elsewhere: HashSet<crate::ProcessRef>,
+    /// Those of them whose Dockerfile is a guess: nothing builds it, but it copies the property file that they start with.
+    pub built_by_hand: HashSet<crate::ProcessRef>,
     /// The base images of each node's image, if they are also built from these files. Only collected for a plan.
     pub base_images: HashMap<NodeRef, Vec<(Text, Build)>>,
     /// The places where a node uses a variable that has no value because `.env` is missing, each with the example file that sets it.
     pub set_in_examples: HashMap<NodeRef, Vec<(Span, String)>>,
+    /// The examples that were read in place of a missing `.env`.
+    pub dotenv_examples: HashSet<FileId>,
+    /// Some of their values count as unknown, because each host is to fill in its own.
+    pub has_unknown_example_values: bool,
+    /// If there are such examples: the lines of compose files that have a variable.
+    pub lines_with_variables: HashSet<(FileId, usize)>,
     /// The different ways in which the Compose files are started.
     pub stages: crate::stage::Stages,
     /// How scripts, units and pipelines start each Compose project, and what their commands do to its disks.

@@ -17,6 +17,8 @@ pub struct SizeLimits {
     pub topics: HashMap<ClusterRef, Vec<LikelyTopic>>,
     /// For each file with a limit, the topics to which its code or its module sends.
     pub sent_to: HashMap<FileId, Vec<Text>>,
+    /// The limits of each cluster's producers that are under a name which their library does not have.
+    pub foreign_keys: HashMap<ClusterRef, Vec<ForeignKey>>,
     /// The other limits near each cluster.
     pub nearby: HashMap<ClusterRef, NearbyLimits>,
     /// The values of clients that are not plain numbers, but whose number is among these limits.
@@ -134,7 +136,7 @@ pub struct NearbyLimits {
     pub has_producer: bool,
     /// The lowest that may be a topic's or a broker's.
     pub least_accepted: Option<LooseLimit>,
-    /// The highest that a producer's library ignores, or else the first that it does not have.
+    /// The first that a producer's library does not have.
     pub foreign: Option<ForeignKey>,
 }
 
@@ -159,8 +161,7 @@ impl NearbyLimits {
         let both = [other.most_sent, self.most_sent];
         self.most_sent = both.into_iter().flatten().max_by_key(|limit| limit.bytes.unwrap_or(i64::MAX));
         self.has_producer |= other.has_producer;
-        self.foreign =
-            [other.foreign, self.foreign].into_iter().flatten().max_by_key(|key| key.ignored_bytes);
+        self.foreign = self.foreign.or(other.foreign);
 
         let both = [self.least_accepted, other.least_accepted];
         self.least_accepted = both.into_iter().flatten().min_by_key(|limit| limit.bytes);

@@ -89,6 +89,8 @@ pub struct Model {
     finished: Finished,
     /// If there are files saved from running nodes: the models of the same paths in the other views. The checks take them out.
     views: Vec<(View, Loaded)>,
+    /// See [`Loaded::counterpart`].
+    counterpart: Option<Box<Loaded>>,
     /// The details of each Strimzi cluster, by its first node.
     strimzi_details: HashMap<NodeRef, StrimziDetails>,
     /// How the API server treats each Kubernetes deployment.
@@ -206,6 +208,15 @@ impl Finished {
     /// Like [`Finished::of`], but mutable.
     pub fn of_mut(model: &mut Model) -> &mut Finished {
         &mut model.finished
+    }
+}
+
+impl Loaded {
+    /// If a missing `.env` has an example: the same files without its values if this model has them, and the other way round. The
+    /// checks take it out.
+    #[doc(hidden)]
+    pub fn counterpart(&mut self) -> &mut Option<Box<Loaded>> {
+        &mut self.model.counterpart
     }
 }
 

@@ -68,11 +68,12 @@ impl Gap {
         let (remedy, last_resort) = match &advice {
             Advice::Supply(supply) => (supply.first.map(Step::text).unwrap_or_default(), supply.last_resort),
             Advice::Values(only) => {
-                (format!("Pass --env {}=VALUE or --env-file FILE.", only.as_deref().unwrap_or("NAME")), None)
+                let (what, name) = only.as_deref().map_or(("them", "NAME"), |name| ("it", name));
+                (format!("Set {what} in .env, or pass --env {name}=VALUE."), None)
             }
             Advice::Example(file) => {
                 let real = path::child(path::parent(file), ".env");
-                (format!("Copy {file} to {real}, or pass `--env-file {file}`."), None)
+                (format!("Copy {file} to {real}."), None)
             }
             Advice::Own(text) => (text.clone(), None),
         };

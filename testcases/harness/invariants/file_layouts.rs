@@ -32,6 +32,10 @@ const NEED_NAMES: &[Exception] = &[
     ("KL101-duplicate-node-id/earlier-env-file-is-missing", DEFAULT_NAME),
     ("KL101-duplicate-node-id/later-env-file-is-missing", DEFAULT_NAME),
     (
+        "KL101-duplicate-node-id/single-voter-copied-to-other-host",
+        "only their names say that the files are for two hosts, and are no alternatives of one node",
+    ),
+    (
         "KL101-duplicate-node-id/single-voter-copied-unedited",
         "only their numbers say that equal files are two nodes",
     ),

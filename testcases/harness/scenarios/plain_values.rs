@@ -75,6 +75,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("plain_values::the user's start is not doubted", given_start),
         trial("plain_values::a script that sources itself", script_sources_itself),
         trial("plain_values::spring profiles", spring_profiles),
+        trial("plain_values::a spring profile may name the same broker", profile_with_other_name),
         trial("plain_values::spring files and keys", spring_files_and_keys),
         trial("plain_values::placeholders in an example", placeholders),
         trial("plain_values::an edited example", edited_example),
@@ -320,6 +321,26 @@ fn java_agent(c: &mut Complaints) {
             &[("Dockerfile", &new)],
         );
         c.check(ran.out.contains("needs review") == needs_review, || ran.out.clone());
+    }
+}
+
+fn profile_with_other_name(c: &mut Complaints) {
+    let rows = [
+        ("kafka1:9092", "kafka1.shop.test", "error"),
+        ("kafka1:9092", "events.shop.test", "none"),
+        ("10.7.0.1:9092", "events.shop.test", "error"),
+    ];
+    for (advertised, host, expected) in rows {
+        let profile = format!(
+            "spring.kafka.bootstrap-servers={host}:9092\nspring.kafka.producer.properties.max.request.size=6000000"
+        );
+        let folder = written(&[
+            ("compose.yml", &cluster().replace("kafka1:9092", advertised)),
+            ("app/src/main/resources/application.properties", "spring.application.name=app"),
+            ("app/src/main/resources/application-prod.properties", &profile),
+        ]);
+        let gap = severity(&folder, "KL903", &["--strict"]);
+        c.equal(&format!("{host} beside {advertised}"), &expected, &gap.as_str());
     }
 }
 

@@ -10,7 +10,7 @@
 //! | `assumed_images::add_refusals` | add hints | all later passes must see these findings |
 //! | `mixed_versions::allow_upgrades` | replace with hints | it needs the earlier revision, which the rule does not get |
 //! | `files_in_doubt::mark_faults_among_containers` | mark | `weigh` must not lower what also holds without a file that may be unused |
-//! | `guessed_joins::mark_faults_of_parts` | mark | `weigh` must not lower what also holds if the nodes are separate clusters |
+//! | `guessed_joins::mark_faults_of_parts` | mark, add | `weigh` must not lower what also holds if the nodes are separate clusters |
 //!
 //! | the assessment | may | why here |
 //! |---|---|---|
@@ -29,12 +29,14 @@
 //! | after the assessment | may | why here |
 //! |---|---|---|
 //! | `files_in_doubt::separate_findings` | replace, drop, move, lower | it repeats the assessment without the files in doubt |
+//! | `dotenv_examples::merge` | add, lower | it compares the assessed findings with and without the example of a missing `.env` |
 //! | `views::judge`, `search::search_states` | add | saved files and states must hide no finding in the other files |
 //! | `answers::of` | add | it reports why one of the six checks has no result, given all findings so far |
 //! | `odd_ones::find` | mark | the verdict, which comes next, must know which nodes are at fault |
 //! | `garbled::mark_typos` | hide, raise | the verdict, which comes just before, must see each problem in full |
 //! | `stakes::lower` | lower | it also comes after the verdict |
 //! | `unfilled::gather` | merge, move, lower | it also comes after the verdict |
+//! | `dotenv_examples::ask_for_real_files` | reword | it needs the gaps that the answers have added |
 //! | `weigh::explain_warnings` | reword | it only explains the findings that are still warnings |
 //! | `cluster_id_changed::advise_earlier_id` | reword | it needs the findings about a change, which are added here |
 //! | `erases_data::command::hide_repeats` | hide | it also needs the findings about a change |

@@ -7,20 +7,23 @@ use super::table::CHECKS;
 use crate::base::outcome::{SERVERS, VOTERS};
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
+use crate::base::wording::supply;
 use model::{Loaded, is_finished};
 
-/// The condition for a node that only lacks a known image, but lists its quorum in the variables of one.
+/// The condition for a node that only lacks a known image, but lists its quorum in the variables of one, or in a mounted file.
 pub(super) fn assumed_image(model: &Model, node: &Node) -> Option<&'static str> {
-    let is_only_gap = node.unknown_image.is_some() && node.incomplete.is_none() && node.built.is_none();
+    let is_only_gap = !node.image_known && node.incomplete.is_none() && node.built.is_none();
     let lists_quorum = || [VOTERS, SERVERS].iter().any(|key| node.settings.get(key).is_some());
     if !is_only_gap || !lists_quorum() || is_finished(model, node) {
         return None;
     }
-    match image_facts(node).name()? {
-        "bitnami" => Some("the image works like Bitnami's"),
-        "confluent" => Some("the image works like Confluent's"),
-        "apache" => Some("the image works like apache/kafka"),
-        _ => None,
+    match image_facts(node).name().filter(|_| node.unknown_image.is_some()) {
+        Some("bitnami") => Some("the image works like Bitnami's"),
+        Some("confluent") => Some("the image works like Confluent's"),
+        Some("apache") => Some("the image works like apache/kafka"),
+        _ => {
+            supply::has_mounted_settings(node).then_some("the image uses the mounted property file as it is")
+        }
     }
 }
 

@@ -3,6 +3,7 @@
 use super::assess::{Assessed, assess};
 use super::choose::{Chosen, choose, drop_accepted};
 use super::consequences::{self, garbled};
+use super::dotenv_examples::{self, OtherRun};
 use super::founding::answers;
 use super::founding::judgements::Judgements;
 use super::passed_secrets::hide_passed_secrets;
@@ -48,18 +49,17 @@ pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
 }
 
 /// The same, also with what the step from an earlier revision does to the clusters.
-pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Settings) -> Revision {
+pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &Settings) -> Revision {
+    let counterpart = loaded.counterpart().take().map(|other| Run::find(before, *other, settings));
     let mut run = Run::find(before, loaded, settings);
     let _marking = marking();
-    if let Some(earlier) = before.map(|before| &before.model).or(history(settings).committed.as_deref()) {
-        mixed_versions::allow_upgrades(&mut run.found, earlier, &run.loaded);
+    let mut assessed = run.assess();
+    if let Some(mut other) = counterpart {
+        other.assess();
+        let other = OtherRun { loaded: other.loaded, found: other.found };
+        dotenv_examples::merge(&mut run.found, &mut run.loaded, other, settings);
     }
 
-    files_in_doubt::mark_faults_among_containers(&mut run.found, &mut run.loaded, settings);
-    guessed_joins::mark_faults_of_parts(&mut run.found, &mut run.loaded, settings);
-    let cx = Context::new(&run.loaded, settings);
-    let mut assessed = assess(&mut run.found, &cx, &run.loaded.clusters, before);
-    files_in_doubt::separate_findings(&mut run.found, &mut run.loaded, settings, before);
     let of_change = run.compare(&mut assessed.health);
     // The verdict sees each fault in full, whatever it costs here and whatever the user selects.
     run.judge(&mut assessed, &of_change);
@@ -109,6 +109,20 @@ impl<'r> Run<'r> {
         Run { before, settings, loaded, found, clusters, judgements, wirings }
     }
 
+    /// Decides how certain each finding is, and whether it only follows from another one.
+    fn assess(&mut self) -> Assessed {
+        let Run { before, settings, loaded, found, .. } = self;
+        if let Some(earlier) = before.map(|before| &before.model).or(history(settings).committed.as_deref()) {
+            mixed_versions::allow_upgrades(found, earlier, loaded);
+        }
+
+        files_in_doubt::mark_faults_among_containers(found, loaded, settings);
+        guessed_joins::mark_faults_of_parts(found, loaded, settings);
+        let assessed = assess(found, &Context::new(loaded, settings), &loaded.clusters, *before);
+        files_in_doubt::separate_findings(found, loaded, settings, *before);
+        assessed
+    }
+
     /// Adds what saved nodes and states show, and gives each cluster its six answers and its verdict.
     fn judge(&mut self, assessed: &mut Assessed, of_change: &[Finding]) {
         let Run { before, settings, loaded, found, clusters, judgements, wirings } = self;
@@ -141,6 +155,7 @@ impl<'r> Run<'r> {
         garbled::mark_typos(found, &cx);
         stakes::lower(found, &cx, &loaded.clusters);
         unfilled::gather(found, &cx);
+        dotenv_examples::ask_for_real_files(found, cx.model, cx.sources);
         weigh::explain_warnings(found);
     }
 
@@ -176,8 +191,9 @@ impl<'r> Run<'r> {
         if let Some(before) = self.before {
             worsened::mark(&mut self.found, before, &cx, &self.clusters);
         }
-        let Chosen { shown, suppressed, switched_off } =
+        let Chosen { mut shown, suppressed, switched_off } =
             choose(self.found, self.before, &mut self.loaded, self.settings);
+        dotenv_examples::drop_fixes(&mut shown, &self.loaded.model);
         let Loaded { sources, notes, comments, model, clusters } = self.loaded;
         let report = Report {
             sources,

@@ -1,4 +1,5 @@
 //! Marks the findings that also hold if nodes that were joined by a guess are separate clusters, so that `weigh` does not lower them.
+//! A guess must not remove an error either, so those that only the separate clusters have are added.
 
 use super::search;
 use super::table::CHECKS;
@@ -25,11 +26,34 @@ pub(super) fn mark_faults_of_parts(found: &mut Sink, loaded: &mut Loaded, settin
         faults.extend(finding.labels().map(|(label, _)| (finding.code, label.span)));
     }
     let cured = nodes_with_cured_errors(&apart, found);
+    found.extend(lost_errors(apart, found, loaded));
     for finding in found.iter_mut() {
         let has_fault = finding.labels().any(|(label, _)| faults.contains(&(finding.code, label.span)));
         let fails_anyway = finding.is_founding() && finding.nodes.iter().any(|node| cured.contains(node));
         finding.holds_without_join = has_fault || fails_anyway;
     }
+}
+
+/// The errors of a node that is a whole quorum by itself, if the joined cluster does not have them. With two nodes for one voter,
+/// only one of them is compared with that voter's address.
+fn lost_errors(apart: Sink, joined: &[Finding], loaded: &Loaded) -> Sink {
+    let known = HashSet::from_iter(
+        joined.iter().flat_map(|one| one.labels().map(|(label, _)| (one.code, label.span))),
+    );
+    let cluster_of = model::cluster_of(&loaded.clusters, &loaded.model);
+
+    let mut lost = Sink::new();
+    for mut finding in apart.into_iter().filter(|one| one.is_error() && !one.quiet && !one.counts_brokers) {
+        let Some(node) = finding.nodes.first().and_then(|at| loaded.model.node(*at)) else { continue };
+        let is_whole_quorum =
+            node.is_controller() && node.id().is_some_and(|id| node.voter_ids() == Some(vec![id]));
+        if is_whole_quorum && !finding.labels().any(|(label, _)| known.contains(&(finding.code, label.span)))
+        {
+            finding.cluster = cluster_of.get(node.at).copied().flatten();
+            lost.push(finding);
+        }
+    }
+    lost
 }
 
 /// Each part as a cluster. The first one keeps its position, since the model refers to clusters by that.

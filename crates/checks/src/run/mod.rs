@@ -10,6 +10,7 @@ mod choose;
 pub(crate) mod consequences;
 mod deletions;
 mod directives;
+mod dotenv_examples;
 pub(crate) mod examine;
 mod files_in_doubt;
 pub(crate) mod filled_in;

@@ -122,7 +122,7 @@ const CONTENTS_OF_NATIVE: Contents = Contents {
 };
 
 /// The cluster id that `configureDefaults` gives to every container without one.
-pub(super) const CLUSTER_ID: &str = "5L6g3nShT-eMCtK--X86sw";
+pub const CLUSTER_ID: &str = "5L6g3nShT-eMCtK--X86sw";
 
 fn start(s: &mut Start<'_>) {
     // A blank file is treated as missing.

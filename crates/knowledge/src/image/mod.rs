@@ -29,6 +29,8 @@ mod unknown;
 pub mod variable;
 mod wurstmeister;
 
+#[doc(hidden)]
+pub use apache::CLUSTER_ID as APACHE_CLUSTER_ID;
 pub use apache::sample_file;
 pub use bitnami::{Purpose, login_module};
 pub use environment::Environment;

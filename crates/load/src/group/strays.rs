@@ -126,9 +126,52 @@ fn belongs_to(model: &Model, stray: &Cluster, home: &Cluster, [node, peer]: [&No
     }
 
     let lacks_voter = !stray.complete || !home.complete;
+    if !lacks_voter && node.id() == peer.id() && are_alternatives_of_one_node(node, peer) {
+        return false;
+    }
     likeness::have_own_hosts(node, peer)
         || have_own_numbers(node, peer)
         || lacks_voter && (node.id() != peer.id() || likeness::may_be_two_voters(node, peer))
+}
+
+/// Whether two files with one id and a whole quorum each are two ways to run one node. That is so if they advertise the same host, or
+/// have names such as `server-aws` and `server-gcp`, which neither count nodes nor name their hosts.
+fn are_alternatives_of_one_node(a: &Node, b: &Node) -> bool {
+    let (ours, theirs) = (path::file_name(&a.name), path::file_name(&b.name));
+    // `broker1` and `broker2` may be unedited copies, while `kafka-37` and `kafka-40` are releases.
+    let are_first_nodes =
+        are_siblings(a, b) && [ours, theirs].iter().all(|name| by_name::number(name) < Some(10));
+    if are_first_nodes || asks_for_replicas(a) && asks_for_replicas(b) {
+        return false;
+    }
+
+    let hosts = HashSet::from_iter(likeness::advertised(a).map(|(host, _)| host));
+    let mut shared = likeness::advertised(b).filter(|(host, _)| hosts.contains(host));
+    if shared.any(|(host, _)| !address::is_loopback(&host)) && !likeness::have_own_ports(a, b) {
+        return true;
+    }
+
+    let is_copy = |name: &str| by_name::original_of_copy(name).is_some();
+    let are_counted =
+        by_name::differ_in_number(ours, theirs) || are_siblings(a, b) || ours.len().max(theirs.len()) == 1;
+    !(are_counted || is_copy(ours) || is_copy(theirs) || names_its_host(a) && names_its_host(b))
+}
+
+/// Whether a node sets a replication factor above 1, and so expects other brokers.
+fn asks_for_replicas(node: &Node) -> bool {
+    let factors = node.settings.iter().filter(|setting| setting.key().ends_with(".replication.factor"));
+    factors.filter_map(|setting| setting.value.as_str().trim().parse::<i32>().ok()).any(|factor| factor > 1)
+}
+
+/// Whether a node's file is named after one of its hosts, as `oak.properties` is for `oak.example.com`.
+fn names_its_host(node: &Node) -> bool {
+    let name = path::file_name(&node.name);
+    likeness::hosts(node).any(|host| {
+        let first_label = host.split('.').next().unwrap_or_default();
+        name.contains(&*host)
+            || name.split(['-', '_', '.']).any(|word| word == first_label)
+            || name == first_label
+    })
 }
 
 /// Whether the names of two nodes are numbered like `broker1` and `broker2`.

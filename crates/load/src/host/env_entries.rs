@@ -2,6 +2,7 @@
 
 use std::cell::LazyCell;
 
+use crate::shared::examples::as_dotenv_example;
 use crate::shared::prelude::*;
 use crate::shared::setups::Setups;
 use knowledge::image::variable::has_prefix;
@@ -27,18 +28,25 @@ pub(super) fn add(reader: &Reader<'_>, model: &mut Model) {
     });
 
     for deployment in model.deployments.iter_mut() {
-        let parsed = deployment
-            .env_files
-            .iter()
-            .map(|file| dotenv::parse(*file, reader.sources.file(*file).content()));
+        let entries = deployment.env_files.iter().flat_map(|file| entries_of(reader, *file));
         let is_used = |name: &str| {
             deployment.files.iter().any(|file| reader.says(*file, &[name]))
                 || in_scripts.get(name).is_some_and(|reach| reach.covers(&deployment.folder))
         };
-        let entries = parsed.flat_map(|file| file.entries).map(|dotenv::Entry { key, value, .. }| EnvEntry {
+        let entries = entries.map(|dotenv::Entry { key, value, .. }| EnvEntry {
             is_unused: value.is_some() && has_prefix(key.as_str()) && !is_used(key.as_str()),
             name: key,
         });
         deployment.env_entries = entries.collect();
     }
+}
+
+/// The lines of an env file, except those that an example leaves to fill in.
+fn entries_of(reader: &Reader<'_>, file: FileId) -> Vec<dotenv::Entry> {
+    let source = reader.sources.file(file);
+    let mut entries = dotenv::parse(file, source.content()).entries;
+    if let Some(example) = as_dotenv_example(reader, file) {
+        entries.retain(|entry| !example.unset.contains(entry.key.as_str()));
+    }
+    entries
 }

@@ -3,7 +3,7 @@
 pub(crate) mod ansible;
 pub(crate) mod base_images;
 mod builds;
-mod compose;
+pub(crate) mod compose;
 mod copies;
 mod docker;
 mod docker_run;

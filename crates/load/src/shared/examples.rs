@@ -1,7 +1,10 @@
 //! Files that are committed in place of one that each user creates.
 
+use super::reader::Reader;
+use model::{Deployment, Platform};
 use reading::by_name;
-use reading::source::{Files, Kind, path};
+use reading::compose::{DotenvExample, Problem};
+use reading::source::{FileId, Files, Kind, path};
 
 /// A file beside `file` with a similar name, which is meant to be copied: `.env.example` for `.env`.
 pub(crate) fn example_of(files: &dyn Files, file: &str) -> Option<String> {
@@ -13,8 +16,29 @@ pub(crate) fn example_of(files: &dyn Files, file: &str) -> Option<String> {
             format!("{word}.{}", name.trim_start_matches('.')),
             format!("{stem}.{word}.{end}"),
             format!("{name}-{word}"),
+            format!("{name}_{word}"),
+            format!("{}.{word}", name.trim_start_matches('.')),
             format!("{stem}-{word}.{end}"),
         ]
     });
     names.into_iter().map(|name| path::join(folder, &name)).find(|name| files.kind(name) == Kind::File)
+}
+
+/// How a file is used, if it is the example that stands in for a missing `.env`.
+pub(crate) fn as_dotenv_example<'r>(reader: &'r Reader<'_>, file: FileId) -> Option<&'r DotenvExample> {
+    let name = reader.sources.name(file);
+    reader.options.compose.dotenv_examples.get(path::parent(name)).filter(|example| example.path == name)
+}
+
+/// Whether Compose got no env file for the project. If a command names a missing one, a new `.env` would not help.
+pub(crate) fn lacks_env_file(project: &Deployment) -> bool {
+    matches!(project.platform, Platform::Compose)
+        && project.env_files.is_empty()
+        && !project.problems.iter().any(|problem| matches!(problem, Problem::NotSeen(_)))
+}
+
+/// The name in a text that starts with `${NAME}`, `${NAME:?error}` or `$NAME`.
+pub(crate) fn variable_at_start(written: &str) -> &str {
+    let rest = written.strip_prefix('$').unwrap_or_default().trim_start_matches('{');
+    rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next().unwrap_or_default()
 }

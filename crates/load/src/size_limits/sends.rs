@@ -2,27 +2,42 @@
 
 use super::libraries::is_for_jvm;
 use super::topics;
-use crate::shared::code_search;
 use crate::shared::limit_names::has_limit;
 use crate::shared::prelude::*;
 
 const SOURCES: &str = "src/main/";
 
-/// Code with one of these calls a producer.
-const PRODUCERS: [&str; 4] = ["KafkaOperations", "KafkaTemplate", "Producer<", "ProducerRecord"];
+/// Code with one of these calls a producer, which it may have inherited.
+const PRODUCERS: [&str; 9] = [
+    "KafkaOperations",
+    "KafkaTemplate",
+    "Producer<",
+    "ProducerRecord",
+    "ProducerTemplate",
+    "Producer.send(",
+    "kafka.send(",
+    "producer.send(",
+    "emplate.send(",
+];
 
 /// With one of these, code writes to topics that no plain `send` names.
-const OTHER_WAYS: [&str; 10] = [
+const OTHER_WAYS: [&str; 16] = [
     "::send",
+    "@Externalized",
     "@Outgoing",
     "@RetryableTopic",
     "@SendTo",
     "DeadLetterPublishingRecoverer",
+    "Kafka.outbound",
+    "KafkaItemWriter",
+    "KafkaProducerMessageHandler",
+    "KafkaSender",
     "KafkaSink",
     "StreamBridge",
     "kafka.streams",
     "sendAndReceive",
     "sendDefault",
+    "setDefaultTopic",
 ];
 
 /// The source files that may send messages.
@@ -42,7 +57,7 @@ impl Senders {
             return senders;
         }
         for name in reader.files.listed(&is_for_jvm).iter().filter(|name| module_of(name).is_some()) {
-            let Some(content) = code_search::with_sign(reader, name) else { continue };
+            let Ok(content) = reader.content(name) else { continue };
             let text = String::from_utf8_lossy(content.bytes());
             if (contains_any(&text, &PRODUCERS) || contains_any(&text, &OTHER_WAYS))
                 && !reader.files.is_ignored(name)

@@ -427,7 +427,11 @@ impl<'m> Sorter<'m> {
     fn add_foreign(&mut self, mention: &Mention, key: ForeignKey) {
         let program = self.programs.of(mention, None);
         if program.unused.is_none() {
-            let clusters = self.targets.of(&program).map(|all| all.iter().map(|one| one.cluster).collect());
+            let clusters =
+                self.targets.of(&program).map(|all| Vec::from_iter(all.iter().map(|one| one.cluster)));
+            for cluster in clusters.iter().flatten() {
+                self.found.limits.foreign_keys.entry(*cluster).or_default().push(key);
+            }
             self.leave_open(
                 mention,
                 clusters,

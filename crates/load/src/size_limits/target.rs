@@ -87,7 +87,7 @@ impl<'m> Targets<'m> {
 
         let mut candidates = self.candidates(program, &brokers)?;
         if is_profile_for_own_brokers(program, &brokers) {
-            candidates.retain(|(at, lead)| *lead != Lead::Against || !self.has_known_addresses(*at));
+            candidates.retain(|(at, lead)| *lead != Lead::Against || self.may_be_behind(*at, &brokers));
         }
         let ties =
             Vec::from_iter(candidates.into_iter().map(|(at, lead)| (at, lead, self.tie(program, at, lead))));
@@ -190,9 +190,20 @@ impl<'m> Targets<'m> {
         matches!(deployment.platform, Platform::Compose).then_some(deployment)
     }
 
-    fn has_known_addresses(&self, cluster: ClusterRef) -> bool {
-        let mut brokers = self.nodes(cluster).filter(|node| node.is_broker());
-        brokers.all(|node| node.advertised().is_some_and(|(setting, _)| setting.value.known().is_some()))
+    /// Whether `addresses` may lead to the cluster although no broker advertises them: as a full name, an IP address or a load
+    /// balancer. That is ruled out if all brokers only advertise `localhost`, or container names that are no part of the addresses.
+    fn may_be_behind(&self, cluster: ClusterRef, addresses: &[Address]) -> bool {
+        let is_named = |host: &str| addresses.iter().any(|(own, _)| own.split('.').next() == Some(host));
+        self.nodes(cluster).filter(|node| node.is_broker()).any(|node| {
+            let Some((_, listeners)) = node.advertised() else { return true };
+            let container = self.model.process_of(node).filter(|_| !self.model.is_pod(node));
+            let is_local = |host: &str| {
+                address::stays_on_machine(host)
+                    || address::is_docker_host(host)
+                    || container.is_some_and(|process| process.is_called(host)) && !is_named(host)
+            };
+            !listeners.iter().all(|listener| listener.host().is_some_and(is_local))
+        })
     }
 
     fn is_of_compose(&self, cluster: ClusterRef) -> bool {

@@ -143,8 +143,10 @@ fn creates(verb: &str, arguments: &[&str]) -> Creates {
 #[derive(Debug, Default)]
 pub(super) struct Habits {
     pub(super) commands: Vec<Command>,
-    /// Variables that are set in a script, a sample env file or a README.
+    /// Variables that are set in a script or a README.
     pub(super) given: HashSet<String>,
+    /// Variables that are set in a sample env file.
+    pub(super) in_samples: HashSet<String>,
     /// The files that set `COMPOSE_FILE` or make an override file, for commands that do not show it.
     pub(super) choosers: Vec<String>,
 }
@@ -164,7 +166,9 @@ pub(super) fn find(
     let mut found = Habits { commands: parsed.to_vec(), ..Habits::default() };
     let mut add = |name: &str, bytes: &[u8]| {
         if !unset.is_empty() && (may_hold_commands(path::file_name(name)) || name.contains(".github/")) {
-            found.given.extend(assigned(bytes).filter(|name| unset.contains(*name)).map(str::to_owned));
+            let is_sample = by_name::is_sample(name) && is_other_env_file(path::file_name(name));
+            let names = if is_sample { &mut found.in_samples } else { &mut found.given };
+            names.extend(assigned(bytes).filter(|name| unset.contains(*name)).map(str::to_owned));
         }
         let has = |word: &[u8]| memchr::memmem::find(bytes, word).is_some();
         if !has(b"compose") && !has(b"COMPOSE_FILE") && !has(b"stack deploy") {
@@ -227,10 +231,13 @@ fn assigned(bytes: &[u8]) -> impl Iterator<Item = &str> {
 /// True for files that usually show how to start Compose: scripts, guides and sample env files.
 fn may_hold_commands(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
-    // Compose reads `.env` on its own.
-    let is_sample = name != ".env" && name.split(['.', '-', '_']).any(|part| matches!(part, "env" | "envrc"));
     let is_guide = name.starts_with("readme") || name.ends_with(".md");
-    is_sample || is_guide || by_name::has_commands(&name)
+    is_other_env_file(&name) || is_guide || by_name::has_commands(&name)
+}
+
+/// True for an env file other than `.env`, which Compose reads on its own.
+fn is_other_env_file(name: &str) -> bool {
+    name != ".env" && name.split(['.', '-', '_']).any(|part| matches!(part, "env" | "envrc"))
 }
 
 /// The commands in the text of a file.

@@ -65,8 +65,10 @@ impl<'a> Finder<'a> {
         if !spec.variables.is_empty() || spec.skips_dotenv {
             return Rc::new(project_env_files::of_project(&mut self.store, self.options, self.view, spec));
         }
-        let is_bare =
-            spec.home.is_none() && spec.env_files.is_empty() && self.files.lacks(&spec.folder, &[".env"]);
+        let is_bare = spec.home.is_none()
+            && spec.env_files.is_empty()
+            && self.files.lacks(&spec.folder, &[".env"])
+            && !self.options.dotenv_examples.contains_key(&spec.folder);
         if let Some((place, known)) = &self.variables {
             let is_same = place.as_ref().map_or(is_bare, |(folder, home, env_files)| {
                 !is_bare && (folder, home, env_files) == (&spec.folder, &spec.home, &spec.env_files)

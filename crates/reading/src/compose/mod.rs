@@ -77,7 +77,7 @@ pub use command_line::{CommandLine, stack_deploy_line};
 pub use commands::{Assignment, Command, sets_project_directory};
 pub use load::{name_from_folder, names_project};
 pub use mount_syntax::mount;
-pub use options::{Options, ProjectFiles};
+pub use options::{DotenvExample, Options, ProjectFiles};
 pub use port_syntax::ports;
 pub use problem::Problem;
 pub use project::{Attachment, Build, Dependency, HealthLimits, Network, Project, Service, Volume};

@@ -1,5 +1,6 @@
 //! Which files and settings make a project: what the user asks for, and what one load is given.
 
+use crate::hash::{HashMap, HashSet};
 use crate::interpolate::Unset;
 use crate::source::{FileId, ReadError};
 use crate::text::Text;
@@ -22,6 +23,21 @@ pub struct Options {
     /// Services also get the options that no rule reads.
     #[doc(hidden)]
     pub keeps_other_options: bool,
+    /// What to read in place of a missing `.env`, by its folder.
+    #[doc(hidden)]
+    pub dotenv_examples: HashMap<String, DotenvExample>,
+}
+
+/// A file such as `.env.example` that stands in for a missing `.env`.
+#[doc(hidden)]
+#[derive(Debug, Clone)]
+pub struct DotenvExample {
+    /// Its path.
+    pub path: String,
+    /// The variables whose lines are skipped, so that a default applies.
+    pub unset: HashSet<String>,
+    /// The variables that are set, but probably to another value in the real file.
+    pub unknown: HashSet<String>,
 }
 
 /// One `[[project]]`: what one `docker compose` call would read.

@@ -3,7 +3,7 @@
 use crate::by_name;
 use std::rc::Rc;
 
-use super::options::{Options, Spec, View};
+use super::options::{DotenvExample, Options, Spec, View};
 use super::problem::{Problem, Problems};
 use super::store::Store;
 use super::variables::Variables;
@@ -60,7 +60,10 @@ pub(super) fn of_project(
         match read_one(store, &mut problems, view, &file, &mut variables) {
             Ok(id) => read.push(id),
             // Without `--env-file`, the file may be missing, and a directory of that name is ignored.
-            Err(ReadError::Missing | ReadError::Directory) if !asked => {}
+            Err(ReadError::Missing | ReadError::Directory) if !asked => {
+                let example = options.dotenv_examples.get(&spec.folder);
+                read.extend(example.and_then(|example| read_example(store, view, example, &mut variables)));
+            }
             Err(reason) => {
                 variables.set_incomplete();
                 problems.list.push(Problem::Unreadable { asked: None, path: file, reason });
@@ -73,6 +76,34 @@ pub(super) fn of_project(
         variables.keep(|name| name.starts_with("COMPOSE_"));
     }
     ProjectVariables { variables: Rc::new(variables), files: read, problems }
+}
+
+/// Reads an example into `variables`. Its problems are not reported, because Compose never reads it.
+fn read_example(
+    store: &mut Store<'_>,
+    view: View,
+    example: &DotenvExample,
+    variables: &mut Variables,
+) -> Option<FileId> {
+    let file = store.open(&example.path).ok()?;
+    store.note(file, "example of a missing .env");
+
+    let mut parsed = Rc::unwrap_or_clone(store.dotenv(file, false));
+    parsed.entries.retain(|entry| !example.unset.contains(entry.key.as_str()));
+    for entry in parsed.entries.iter_mut().filter(|entry| example.unknown.contains(entry.key.as_str())) {
+        if let Some(value) = &mut entry.value {
+            value.text = Text::hole(value.text.place());
+        }
+    }
+
+    let outer = variables.outer();
+    let resolved = dotenv::resolve(&parsed, &|n| outer.lookup(n), &|n| variables.lookup(n), view.unset());
+    for (name, value) in resolved.variables {
+        if let Some(value) = value {
+            variables.set(name.as_str(), value);
+        }
+    }
+    Some(file)
 }
 
 /// Go's `strconv.ParseBool`.

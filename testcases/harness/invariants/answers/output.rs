@@ -41,8 +41,7 @@ fn summary(c: &mut Complaints) {
     c.has(&said(&folder, &[]), &["? message sizes not checked"]);
     c.has(&said(&folder, &["--format", "concise"]), &["not known: message sizes"]);
     for args in [&["show"][..], &["--format", "html"], &["show", "--format", "json"]] {
-        let texts =
-            ["the nodes have ids 0, 1, 2 and 7", "message.max.bytes of b7 is not known", "--env-file"];
+        let texts = ["the nodes have ids 0, 1, 2 and 7", "message.max.bytes of b7 is not known", "--env"];
         c.has(&said(&folder, args), &texts);
     }
 }

@@ -191,14 +191,16 @@ fn first_host_only(c: &mut Complaints) {
     run::run(&folder, &["baseline", "create"]);
     let path = folder.join("kraftlint-baseline.json");
     let mut stored: serde_json::Value = serde_json::from_str(&fs::read_to_string(&path).unwrap()).unwrap();
-    let nodes = stored["findings"][0]["nodes"].as_array_mut().unwrap();
-    c.equal("hosts", &1, &nodes.len());
+    let entry = stored["findings"][0].as_object_mut().unwrap();
+    c.equal("hosts", &3, &entry["nodes"].as_array().unwrap().len());
     let exit_code = || run::run(&folder, &["--baseline", "kraftlint-baseline.json"]).code;
-    c.equal("one host listed", &0, &exit_code());
-
-    nodes.resize(3, "kafka".into());
-    fs::write(&path, stored.to_string()).unwrap();
     c.equal("all hosts listed", &0, &exit_code());
+
+    // Older baselines have no effect, and only list the first host.
+    entry.remove("effect");
+    entry["nodes"].as_array_mut().unwrap().truncate(1);
+    fs::write(&path, stored.to_string()).unwrap();
+    c.equal("one host listed", &0, &exit_code());
 }
 
 fn further_host_with_volume(c: &mut Complaints) {

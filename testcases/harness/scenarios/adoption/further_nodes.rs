@@ -11,6 +11,8 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("further node: --since", since),
     ("further node: baseline", baseline),
     ("further node: comment", comment),
+    ("further node: too many replicas", replicas),
+    ("further node: a folder on a third host", folder_on_host),
 ];
 
 const BASELINE: &str = "kraftlint-baseline.json";
@@ -74,4 +76,49 @@ fn comment(c: &mut Complaints) {
 
     run::run(&folder, &["--add-ignore=another spare"]);
     expect(c, "with a second comment", "", &folder, &[]);
+}
+
+/// A host with a combined node, which has this `volume` and this replication factor.
+fn write_host(folder: &Path, id: usize, volume: &str, factor: usize) {
+    let compose = format!(
+        "services:
+  kafka:
+    image: apache/kafka:4.1.0
+    network_mode: host
+    volumes: [{volume}:/var/lib/kafka/data]
+    environment:
+      KAFKA_NODE_ID: {id}
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@vm1:9093,2@vm2:9093,3@vm3:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://vm{id}:9092
+      KAFKA_LOG_DIRS: /var/lib/kafka/data
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: {factor}
+volumes:
+  data:
+"
+    );
+    run::write(folder, format!("vm{id}/compose.yml"), compose);
+}
+
+/// Two hosts have a known fault, and then the third gets it too.
+fn spreads(c: &mut Complaints, code: &str, volume: &str, factor: usize) {
+    let (folder, args) = (empty(&format!("further-{code}")), ["--baseline", BASELINE]);
+    write_host(&folder, 1, volume, factor);
+    write_host(&folder, 2, volume, factor);
+    write_host(&folder, 3, "data", 3);
+    run::run(&folder, &["baseline", "create"]);
+    expect(c, "two hosts", "", &folder, &args);
+
+    write_host(&folder, 3, volume, factor);
+    expect(c, "a third", code, &folder, &args);
+}
+
+fn replicas(c: &mut Complaints) {
+    spreads(c, "KL310", "data", 4);
+}
+
+fn folder_on_host(c: &mut Complaints) {
+    spreads(c, "KL306", "./data", 3);
 }

@@ -114,7 +114,8 @@ fn env_example(c: &mut Complaints) {
     c.lacks(&said(&["."]), &[".env.example"]);
 
     run::write(folder.path(), "vm2/.env.example", EXAMPLE);
-    c.has(&said(&["."]), &["Copy vm2/.env.example to vm2/.env, or pass `--env-file vm2/.env.example`."]);
+    c.has(&said(&["."]), &["should form a cluster if the missing .env has the same values as its example."]);
+    c.has(&run::run(folder.path(), &["--strict"]).out, &["Copy vm2/.env.example to vm2/.env."]);
     c.has(&said(&["--env-file", "vm2/.env.example"]), &["should form a cluster."]);
 
     run::write(folder.path(), "vm2/.env", EXAMPLE);

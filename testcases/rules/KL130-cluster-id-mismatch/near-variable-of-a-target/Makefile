@@ -3,7 +3,7 @@ third: UUID := Mx4tG0nVQ7e2rWb9ZyHcuA
 
 first:
 	kafka-storage.sh format --cluster-id $(UUID) --config oak1.properties
-second:
+second: first
 	kafka-storage.sh format --cluster-id $(UUID) --config oak2.properties
-third:
+third: second
 	kafka-storage.sh format --cluster-id $(UUID) --config oak3.properties

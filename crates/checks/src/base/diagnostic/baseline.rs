@@ -97,6 +97,10 @@ struct Known {
     /// An entry without it hides its finding, whatever the effect is.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     effect: Option<String>,
+    /// The number of brokers that a finding about replicas has counted. It is not written to the file, so it is 0 unless the entry
+    /// is for the old revision of a comparison.
+    #[serde(skip)]
+    brokers: usize,
     fingerprint: String,
 }
 
@@ -161,27 +165,36 @@ impl Known {
 
     fn has_nodes_of(&self, finding: &Diagnostic) -> bool {
         let Some(known) = &self.nodes else { return true };
-        // How many copies a topic has is a fault of the cluster, however many brokers repeat it.
-        if (Code::KL310..=Code::KL318).contains(&finding.code) && finding.code != Code::KL314 {
+        // If a cluster has too few brokers for its replicas, one more broker is a partial repair, although it repeats the setting.
+        let has_grown = (1..finding.help_layout.brokers).contains(&self.brokers);
+        if has_grown && (Code::KL310..=Code::KL318).contains(&finding.code) && finding.code != Code::KL314 {
             return true;
         }
         if finding.help_layout.former_owner.as_ref().is_some_and(|(owner, _)| known.contains(owner)) {
             return true;
         }
+        // Only newer entries record an effect.
+        let unlisted =
+            if self.effect.is_none() { finding.help_layout.not_in_old_baselines.as_slice() } else { &[] };
         let mut rest = known.iter();
-        nodes_of(finding).iter().all(|node| rest.any(|one| one == node))
+        nodes_of(finding, unlisted).iter().all(|node| rest.any(|one| one == node))
     }
 }
 
 /// The nodes at fault, sorted, and without their folders: those depend on the PATH that was given.
 ///
 /// One more pod or host of a template only counts if the fault keeps it out of the cluster.
-fn nodes_of(finding: &Diagnostic) -> Vec<String> {
+fn nodes_of(finding: &Diagnostic, unlisted: &[String]) -> Vec<String> {
     let keeps_out = matches!(finding.code.meta().effect, Effect::RefusesStart | Effect::CannotJoin);
     let all = if keeps_out || finding.workloads.is_empty() {
         let layout = &finding.help_layout;
-        let left_out: BTreeSet<&str> =
-            layout.in_other_stages.iter().chain(&layout.not_in_baselines).map(String::as_str).collect();
+        let left_out: BTreeSet<&str> = layout
+            .in_other_stages
+            .iter()
+            .chain(&layout.not_in_baselines)
+            .chain(unlisted)
+            .map(String::as_str)
+            .collect();
         Vec::from_iter(finding.not_compared().filter(|name| !left_out.contains(name)))
     } else {
         workloads_at_fault(finding)
@@ -280,7 +293,8 @@ impl Baseline {
             node: d.owner().map(str::to_owned),
             key: d.keys.first().cloned(),
             other_keys: d.keys.iter().skip(1).cloned().collect(),
-            nodes: d.owner().map(|_| nodes_of(d)),
+            nodes: d.owner().map(|_| nodes_of(d, &[])),
+            brokers: d.help_layout.brokers,
             stages: d.help_layout.stages.clone(),
             all_stages_checked: d.help_layout.added_stages.has_any,
             severity: Some(d.severity.name().to_owned()),

@@ -73,6 +73,10 @@ pub struct HelpLayout {
     pub(crate) former_owner: Option<(String, reading::source::FileId)>,
     /// The nodes at fault that a baseline's entry for the finding does not list.
     pub(crate) not_in_baselines: Vec<String>,
+    /// Further such nodes, for the baselines that record no effects.
+    pub(crate) not_in_old_baselines: Vec<String>,
+    /// For a finding about replicas: the number of brokers in its cluster.
+    pub(crate) brokers: usize,
     /// Baselines that record no effects have this finding as a hint, although it may now be a warning.
     pub(crate) is_hint_in_old_baselines: bool,
     /// The change has made this problem worse, so nothing from before the change hides it.

@@ -92,7 +92,7 @@ impl Step {
     pub fn text(self) -> String {
         let copy = |rest| format!("Copy {}{rest}", NodeFiles::All.with_target());
         let text = match self {
-            Step::SetVariables => "Set the variables with --env or --env-file.",
+            Step::SetVariables => "Set the variables in .env, or pass them with --env.",
             Step::AddNodes => {
                 "If the other nodes are defined elsewhere, pass the files of all nodes to kraftlint in one run."
             }

@@ -128,6 +128,8 @@ pub(crate) struct Finding {
     pub(crate) former_owner: Option<(String, FileId)>,
     /// The nodes at fault that a baseline's entry for the finding does not list.
     pub(crate) not_in_baselines: Vec<NodeRef>,
+    /// Further such nodes, for the baselines that record no effects.
+    pub(crate) not_in_old_baselines: Vec<NodeRef>,
     /// Whether baselines that record no effects have this finding as a hint, although it may now be a warning.
     pub(crate) is_hint_in_old_baselines: bool,
     /// For a voter list that differs from the others: the ids of the voters in which it differs.
@@ -229,6 +231,7 @@ impl Finding {
             fingerprint_file: None,
             former_owner: None,
             not_in_baselines: Vec::new(),
+            not_in_old_baselines: Vec::new(),
             is_hint_in_old_baselines: false,
             differing_voters: Vec::new(),
             is_worsened: false,

@@ -117,6 +117,14 @@ pub(crate) fn lacks_image(cx: &Context<'_>, node: &Node) -> bool {
         && cx.process_of(node).is_some_and(|process| process.image.is_none() && process.build.is_none())
 }
 
+/// Whether a container gets its roles, its id and its listeners from a mounted property file.
+pub(crate) fn has_mounted_settings(node: &Node) -> bool {
+    let is_from_file =
+        |key: &&str| node.settings.get(key).is_some_and(|setting| setting.origin == Origin::File);
+    let needed = ["process.roles", "node.id", "listeners", "controller.listener.names"];
+    node.process.is_some() && !node.mounted_files.is_empty() && needed.iter().all(is_from_file)
+}
+
 fn lacks_dockerfile(cx: &Context<'_>, node: &Node) -> bool {
     let Some(process) = cx.process_of(node) else { return false };
     let is_only_named = process.build.is_none() && process.image.as_ref().and_then(Text::known).is_some();

@@ -11,6 +11,7 @@ mod invalid_properties;
 mod invisible;
 mod known_keys;
 mod list_entries;
+mod missing_cluster_id_variable;
 mod problems;
 mod program_yaml;
 mod properties;

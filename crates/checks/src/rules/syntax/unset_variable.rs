@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use super::missing_cluster_id_variable::MissingClusterId;
 use crate::base::prelude::*;
 use model::launch::StackDeploy;
 use model::swarm::deploy_command;
@@ -24,6 +25,7 @@ pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&st
         });
         out.extend(dollar(&slips, name));
         let Some(mut finding) = unset_variable(&plain, name) else { continue };
+        let missing_id = MissingClusterId::find(cx, at, &plain, name);
         if let Some(own) = of_container(deployment, &plain, name) {
             // The variable is not Compose's, so a value does not help.
             finding.remedy = None;
@@ -66,15 +68,11 @@ pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&st
                  host too, as {} does.",
                 cx.sources.name(file)
             ));
-        } else if let Some(own) = deployment.env_files.last()
-            && let Some(entry) = cluster_id_of_other_host(cx, at, &plain, name)
-        {
-            finding = finding.severity(Severity::Warning).related(entry, "another host sets it").help(format!(
-                "Without {name}, the node does not get the cluster id of the others, so it cannot join them. Copy that \
-                 line from {} into {}.",
-                cx.sources.name(entry.file),
-                cx.sources.name(*own)
-            ));
+        } else if let Some(missing) = &missing_id {
+            finding = missing.explain(cx, finding);
+        }
+        if let Some(missing) = missing_id.filter(|_| finding.is_serious()) {
+            finding = missing.break_check(cx, finding);
         }
         out.push(finding);
     }
@@ -108,17 +106,6 @@ fn image_of_other_host(cx: &WholeRun<'_>, at: DeploymentRef, spans: &[Span], nam
         tag.is_all_hole() && spans.contains(&tag.span())
     };
     Some(set_for_peer(cx, cx.model.nodes_of(at).find(needs_it)?, name)?.file)
-}
-
-/// If the variable is the cluster id of a node: where an env file sets it for another node of the cluster.
-fn cluster_id_of_other_host(
-    cx: &WholeRun<'_>,
-    at: DeploymentRef,
-    spans: &[Span],
-    name: &str,
-) -> Option<Span> {
-    let needs_it = |node: &&Node| matches!(node.cluster_ids.as_slice(), [id] if spans.contains(&id.span));
-    set_for_peer(cx, cx.model.nodes_of(at).find(needs_it)?, name)
 }
 
 /// The place in an env file that sets the variable for a node in the cluster of `node`.

@@ -132,7 +132,7 @@ fn explain(doubt: &Doubt, thing: &str) -> (String, Supply) {
         Cause::OtherTool => (format!("another tool may change {thing}"), supply::FINISHED_FILE),
         Cause::Variable => (
             format!("another value of this variable changes {thing}"),
-            "To check that value, pass it with --env or --env-file, or move it into .env.".into(),
+            "To check that value, pass it with --env, or move it into .env.".into(),
         ),
         Cause::Unread => {
             (format!("a file that was not read may add nodes, or change {thing}"), supply::FINISHED_FILE)

@@ -141,6 +141,13 @@ fn needed_without_replicas<'m>(roster: &Roster<'m>) -> Option<&'m Node> {
 pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'static str> {
     let mut conditions =
         distinct(roster.nodes.iter().filter_map(|node| assumed_image(roster.cx.model, node)));
+    let by_hand = &Inferred::of(roster.cx.model).built_by_hand;
+    if roster.nodes.iter().filter_map(|node| node.process).any(|at| by_hand.contains(&at)) {
+        conditions.push("the image is built from the Dockerfile that copies the property files");
+    }
+    if roster.nodes.iter().any(|node| has_value_of_example(roster.cx.model, node)) {
+        conditions.push("the missing .env has the same values as its example");
+    }
     if roster.nodes.iter().any(|node| model::container_files::has_guard(node)) {
         conditions.push("the condition that guards the start script is true");
     }
@@ -162,6 +169,14 @@ pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'stati
         );
     }
     conditions
+}
+
+fn has_value_of_example(model: &Model, node: &Node) -> bool {
+    let examples = &Inferred::of(model).dotenv_examples;
+    let Some(process) = model.process_of(node).filter(|_| !examples.is_empty()) else { return false };
+    let settings = node.settings.iter().map(|setting| &setting.value);
+    let texts = settings.chain(process.values()).chain(&process.image);
+    texts.flat_map(|text| text.slice().spans()).any(|place| examples.contains(&place.file))
 }
 
 /// What the nodes need from outside the files, each with a setting that shows it.

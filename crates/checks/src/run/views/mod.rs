@@ -3,7 +3,7 @@
 //! The model of a run has one value for each key, and lacks the nodes that saved ones replace. So the same checks also run on the
 //! source alone and on the saved values, and the faults that only show there join the findings.
 
-mod transfer;
+pub(super) mod transfer;
 
 use super::assess::assess;
 use super::passed_secrets::hide_passed_secrets;
@@ -13,15 +13,12 @@ use super::weigh;
 use crate::base::context::Context;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use crate::base::survey::Outside;
 use crate::run::founding::judgements::Judgements;
 use crate::run::founding::saved::ShownBySource;
-use crate::run::report::{merge, odd_ones, print};
 use crate::run::search;
 use model::finished::{Finished, View};
 use model::{Clusters, Loaded};
 use reading::source::Sources;
-use transfer::Transfer;
 
 const AS_SAVED: &str = "The node had this problem when its files were saved, but your configuration now has different values. \
      Once the node runs with those values, save its files again.";
@@ -40,20 +37,8 @@ pub(super) fn judge(loaded: &mut Loaded, settings: &Settings, found: &mut Sink) 
         assess(&mut faults, &cx, &other.clusters, None);
         keep_faults(&mut faults, view, &cx, &other.clusters);
         drop_repeats(&mut faults, &other.sources, found, &loaded.sources);
-        odd_ones::find(&mut faults, &other.model, &other.sources);
 
-        let mut transfer = Transfer::new(&other, loaded);
-        let faults = merge::faults(&cx, faults);
-        let declared = Vec::from_iter(
-            faults
-                .iter()
-                .map(|one| (one.first.own_harm.clone().filter(Damage::names_no_node), one.first.own_breaks)),
-        );
-        for (printed, (own_harm, own_breaks)) in
-            print::all(&cx, &Outside::default(), faults).into_iter().zip(declared)
-        {
-            let mut finding = transfer.finding(printed.diagnostic);
-            (finding.own_harm, finding.own_breaks) = (own_harm, own_breaks);
+        for mut finding in transfer::findings(faults, &other, loaded, settings) {
             if view == View::Saved {
                 finding.advice = vec![AS_SAVED.into()];
             }

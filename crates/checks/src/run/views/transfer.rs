@@ -4,10 +4,34 @@
 use crate::base::diagnostic::{Blamed, Diagnostic, HelpPart, layout};
 use crate::base::finding::Blame;
 use crate::base::prelude::*;
+use crate::base::settings::Settings;
+use crate::base::survey::Outside;
+use crate::run::report::{merge, odd_ones, print};
 use model::Loaded;
 use reading::source::{self, Sources};
 
-pub(super) struct Transfer<'m> {
+/// The findings of the model `from`, with the nodes and places of the model `into`.
+pub(crate) fn findings(mut found: Sink, from: &Loaded, into: &mut Loaded, settings: &Settings) -> Sink {
+    odd_ones::find(&mut found, &from.model, &from.sources);
+    let cx = Context::new(from, settings);
+    let faults = merge::faults(&cx, found);
+    let declared = Vec::from_iter(
+        faults
+            .iter()
+            .map(|one| (one.first.own_harm.clone().filter(Damage::names_no_node), one.first.own_breaks)),
+    );
+
+    let mut transfer = Transfer::new(from, into);
+    let mut moved = Sink::new();
+    for (printed, declared) in print::all(&cx, &Outside::default(), faults).into_iter().zip(declared) {
+        let mut finding = transfer.finding(printed.diagnostic);
+        (finding.own_harm, finding.own_breaks) = declared;
+        moved.push(finding);
+    }
+    moved
+}
+
+struct Transfer<'m> {
     from: &'m Loaded,
     sources: &'m mut Sources,
     files: HashMap<FileId, FileId>,
@@ -16,7 +40,7 @@ pub(super) struct Transfer<'m> {
 }
 
 impl<'m> Transfer<'m> {
-    pub(super) fn new(from: &'m Loaded, into: &'m mut Loaded) -> Self {
+    fn new(from: &'m Loaded, into: &'m mut Loaded) -> Self {
         let Loaded { sources, model, clusters, comments, .. } = into;
         let members =
             clusters.entries().flat_map(|(at, cluster)| cluster.nodes.iter().map(move |node| (*node, at)));
@@ -36,7 +60,7 @@ impl<'m> Transfer<'m> {
     }
 
     /// It loses its fixes, which cannot be tried on this model.
-    pub(super) fn finding(&mut self, mut printed: Diagnostic) -> Finding {
+    fn finding(&mut self, mut printed: Diagnostic) -> Finding {
         for label in [&mut printed.primary].into_iter().chain(&mut printed.related) {
             label.span = self.place(label.span);
         }

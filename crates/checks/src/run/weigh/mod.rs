@@ -18,6 +18,7 @@ mod unset;
 use std::cell::OnceCell;
 
 use crate::base::prelude::*;
+use crate::base::report::FoundingCheck;
 use model::Clusters;
 use model::doubts::{About, Cause, Doubt, Program, Target};
 use model::inferred::Inferred;
@@ -78,7 +79,7 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
         finding.is_guessed = finding.is_serious();
     }
     // With other files, the node may run, and then the fix changes it.
-    if matches!(doubt.about, About::Placed | About::Replaced) {
+    if matches!(doubt.about, About::Placed | About::BuiltByHand | About::Replaced) {
         finding.fixes.iter_mut().for_each(|fix| fix.safety = Safety::Unsafe);
     }
     if finding.current_severity() >= ceiling {
@@ -92,6 +93,7 @@ fn ceiling(finding: &Finding, doubt: &Doubt) -> Severity {
         About::AsWritten | About::Example | About::Note => Severity::Info,
         About::AllNodes { is_likely: true }
         | About::Placed
+        | About::BuiltByHand
         | About::Replaced
         | About::InUse
         | About::WholeFile(_) => Severity::Warning,
@@ -152,9 +154,14 @@ fn rests_on(
         About::AsWritten | About::Replaced => true,
         About::Example => provisional::may_be_left_to_fill_in(finding),
         // Compose and Kubernetes reject the file without looking at Kafka's settings.
-        About::Placed | About::AllSettings(_) if finding.refused_by == Some(RefusedBy::Compose) => false,
+        About::Placed | About::BuiltByHand | About::AllSettings(_)
+            if finding.refused_by == Some(RefusedBy::Compose) =>
+        {
+            false
+        }
         About::AllSettings(_) if finding.refused_by == Some(RefusedBy::Kubernetes) => false,
         About::Placed => true,
+        About::BuiltByHand => !is_fault_of_property_files(finding, cx.model),
         About::Note => files_of(finding).len() < 2,
         About::InUse => !finding.is_among_containers,
         About::OneCluster => finding.nodes.len() > 1 && !stops_in_any_cluster(finding, cx.model),
@@ -168,6 +175,20 @@ fn rests_on(
         About::WholeFile(node) => unset::is_needed(finding, Program::Node(*node), cx.model),
         About::AllNodes { .. } => finding.counts_brokers,
     }
+}
+
+/// Whether the property files of the finding's nodes have the problem by themselves, wherever they run.
+fn is_fault_of_property_files(finding: &Finding, model: &Model) -> bool {
+    let nodes = Vec::from_iter(finding.nodes.iter().filter_map(|at| model.node(*at)));
+    let files: HashSet<&FileId> = nodes.iter().flat_map(|node| &node.mounted_files).collect();
+    // A label at the name of a node says that its file does not set the key.
+    let is_in_files =
+        |place: Span| files.contains(&place.file) || nodes.iter().any(|node| node.anchor == place);
+
+    let needs_network =
+        finding.broken_checks().contains(&FoundingCheck::ControllerPort) && finding.code != Code::KL117;
+    let is_about_settings = finding.is_founding() || finding.refused_by.is_some();
+    is_about_settings && !needs_network && finding.labels().all(|(label, _)| is_in_files(label.span))
 }
 
 /// False if the doubt is limited to a project that none of the finding's nodes is in.

@@ -7,7 +7,7 @@ use model::inferred::Inferred;
 use reading::source::Sources;
 
 /// Whether it is about a value that does not parse, or about a host or a voter that does not exist. Examples have these on purpose.
-pub(super) fn may_be_left_to_fill_in(finding: &Finding) -> bool {
+pub(crate) fn may_be_left_to_fill_in(finding: &Finding) -> bool {
     use Code::{KL105, KL111, KL118, KL119, KL123, KL201, KL206, KL227, KL505};
     matches!(finding.code, KL105 | KL111 | KL123 | KL201 | KL206 | KL505 | KL118 | KL119 | KL227)
 }

@@ -3,7 +3,8 @@
 use crate::shared::search::Search;
 use knowledge::kafka::setting::Origin;
 use model::doubts::{About, Cause, Doubt, Doubts, Target};
-use model::{Aspect, Clusters};
+use model::inferred::Inferred;
+use model::{Aspect, Clusters, Model, Node};
 
 pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
     let assumed = &search.reader.assumed;
@@ -29,9 +30,21 @@ pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
             });
             doubts.add(Doubt::assumed(About::Placed, text), places.map(Target::Text));
         }
+        if let Some(text) = assumed_dockerfile(search.model, node) {
+            doubts.add(Doubt::assumed(About::BuiltByHand, text), [Target::Node(node.at)]);
+        }
         if let Some(file) = node.process.and_then(|at| assumed.mounts.get(&at)) {
             let text = format!("kraftlint assumes that the mounted host path refers to {file}.");
             doubts.add(Doubt::assumed(About::Placed, text), [Target::Node(node.at)]);
         }
     }
+}
+
+fn assumed_dockerfile(model: &Model, node: &Node) -> Option<String> {
+    let at = node.process.filter(|at| Inferred::of(model).built_by_hand.contains(at))?;
+    let dockerfile = model.process(at)?.build.as_ref()?.file()?;
+    Some(format!(
+        "kraftlint assumes that the image is built from {dockerfile}. To confirm that, map the image to it under [images] in \
+         kraftlint.toml."
+    ))
 }

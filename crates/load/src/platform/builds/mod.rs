@@ -1,6 +1,8 @@
 //! The images with Kafka whose Dockerfiles are here. If a container only names its image, something else has to say
 //! where that comes from: `docker build -t`, Compose, Skaffold, a workflow, `[images]` or, for a pod, the name of a folder.
+//! Without any of these, `by_hand` looks for a Dockerfile that fits.
 
+mod by_hand;
 mod recipes;
 
 use crate::options::Local;
@@ -25,17 +27,23 @@ pub(super) fn link(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     let wanted = own_images(unbuilt.iter().map(|(.., image)| *image));
     let builds = Builds::find(reader, model, candidates, &wanted, ByFolder::No);
 
-    let mut links = Vec::new();
+    let (mut links, mut without_recipe) = (Vec::new(), Vec::new());
     for (at, process, image) in unbuilt {
         let folder = path::parent(reader.sources.name(process.file));
-        let build = builds.of_container(image, folder, reader.options_of_process(process));
-        links.extend(build.map(|build| (at, Box::new(build.clone()))));
+        match builds.of_container(image, folder, reader.options_of_process(process)) {
+            Some(build) => links.push((at, build.clone())),
+            None if !builds.has_recipe_for(image) => without_recipe.push(at),
+            None => {}
+        }
     }
+    let by_hand = by_hand::find(reader, model, &without_recipe, &builds.built);
+
     let pods = model.processes().filter(|(at, process)| process.build.is_some() && !is_of_docker(*at));
     Inferred::of_mut(model).built_elsewhere = pods.map(|(at, _)| at).collect();
-    for (at, build) in links {
+    Inferred::of_mut(model).built_by_hand = by_hand.iter().map(|(at, _)| *at).collect();
+    for (at, build) in links.into_iter().chain(by_hand) {
         let Some(process) = model.process_mut(at) else { continue };
-        process.build = Some(build);
+        process.build = Some(Box::new(build));
         Inferred::of_mut(model).built_elsewhere.insert(at);
     }
 }
@@ -64,6 +72,8 @@ pub(super) struct Builds {
     others: HashMap<String, Vec<Recipe>>,
     /// Those under `[images]`, by their Dockerfile.
     declared: HashMap<String, Build>,
+    /// The Dockerfiles that a service or a command builds, whatever the image is called.
+    built: HashSet<String>,
 }
 
 impl Builds {
@@ -102,6 +112,10 @@ impl Builds {
             recipes.extend(others.filter_map(|file| recipes::of_folder(reader, file)));
         }
 
+        let of_services = model.processes().filter_map(|(_, process)| process.build.as_deref());
+        builds.built =
+            recipes.iter().map(|one| &one.build).chain(of_services).filter_map(Build::file).collect();
+
         for recipe in recipes {
             let name = Reference::parse(&recipe.image).name;
             if wanted.contains(name) {
@@ -116,6 +130,12 @@ impl Builds {
     fn declared(&self, image: &Reference<'_>, options: Local<'_>) -> Option<&Build> {
         let (_, file) = options.dockerfiles.iter().find(|(name, _)| has_repository(image, name))?;
         self.declared.get(file)
+    }
+
+    /// Whether something builds an image of this name, with any registry or tag.
+    fn has_recipe_for(&self, image: &str) -> bool {
+        let name = Reference::parse(image).name;
+        self.named.contains_key(name) || self.others.contains_key(name)
     }
 
     /// The build of an image that Docker runs in `folder`. It must have the same repository and tag.

@@ -23,6 +23,34 @@ pub(super) fn without_placeholders(name: &str, value: &Text) -> Text {
     known
 }
 
+/// Whether the value of a variable in an example of `.env` is empty, a comment, or has a placeholder.
+pub(super) fn is_left_to_fill_in(name: &str, value: &Text) -> bool {
+    let value = value.as_str().trim();
+    // A reference to another variable is no placeholder in this file.
+    let literal = value.replace("${", "$");
+    let is_host = ends_with_any(name, &["HOST", "HOSTNAME", "IP", "ADDR", "ADDRESS"]) || value.contains('.');
+    let mut hosts = made_up_hosts(value).into_iter().filter_map(|host| value.get(host));
+
+    value.starts_with('#')
+        || placeholder::is_in(&literal)
+        || is_placeholder(name, value) && !value.starts_with('$')
+        || is_host && is_blank_host(value)
+        || hosts.any(is_blank_host)
+        || ends_with_any(name, &["VOTERS"]) && !value.contains('$') && !value.split(',').all(is_voter)
+}
+
+/// Whether an entry has the form `1@host:9093`, unlike `id@host:port` or `...`.
+fn is_voter(entry: &str) -> bool {
+    let id = entry.split_once('@').map(|(id, _)| id);
+    let port = entry.rsplit_once(':').map(|(_, port)| port);
+    [id, port].iter().all(|part| part.is_some_and(|part| part.trim().parse::<u32>().is_ok()))
+}
+
+/// `192.168.x.x` or `SERVER_IP`. Findings are the same for `kafka1.example.com` as for any other name, so that counts as a value.
+fn is_blank_host(host: &str) -> bool {
+    !host.contains(['$', ':']) && is_made_up(&host.replace("example", "domain"))
+}
+
 fn is_placeholder(name: &str, value: &str) -> bool {
     if value.parse::<i64>().is_ok() && !is_secret_key(name) && !name.ends_with("CLUSTER_ID") {
         return false;

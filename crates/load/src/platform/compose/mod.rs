@@ -1,9 +1,11 @@
 //! A deployment for each way in which compose files are started. `reading::compose` lists those ways; here they become stages and hosts.
 
+pub(crate) mod dotenv_examples;
 mod earlier;
 mod env_examples;
 mod example_values;
 mod extended;
+mod host_identities;
 mod hosts;
 mod nodes;
 mod plain_starts;
@@ -82,6 +84,12 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Start
     hosts::add_peers(reader, &mut all);
 
     let examples = EnvExamples::for_projects(reader, all.iter().map(|one| &one.project));
+    let dotenv_examples = reader.options.compose.dotenv_examples.values();
+    for example in dotenv_examples {
+        let (inferred, file) = (Inferred::of_mut(model), reader.sources.find(&example.path));
+        inferred.dotenv_examples.extend(file);
+        inferred.has_unknown_example_values |= !example.unknown.is_empty();
+    }
     let mut firsts = HashMap::default();
     model.deployments.reserve(all.len());
     for one in all {

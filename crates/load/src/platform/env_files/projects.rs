@@ -2,6 +2,7 @@
 
 use super::targets::{Target, Template};
 use crate::platform::compose::{Started, word_for};
+use crate::shared::examples::as_dotenv_example;
 use crate::shared::prelude::*;
 use knowledge::image::variable::has_prefix;
 use model::Host;
@@ -168,7 +169,10 @@ fn runs_without(reader: &Reader<'_>, one: &Started, target: &Target) -> bool {
 fn has_own_values(reader: &Reader<'_>, project: &Project) -> bool {
     let mut variables = project.services.iter().flat_map(|service| &service.environment);
     match project.env_files.first() {
-        Some(file) => path::file_name(reader.sources.name(*file)) == ".env",
+        Some(file) => {
+            path::file_name(reader.sources.name(*file)) == ".env"
+                || as_dotenv_example(reader, *file).is_some()
+        }
         None => variables.all(|one| {
             !has_prefix(one.name.as_str()) || one.value.iter().all(|value| value.known().is_some())
         }),

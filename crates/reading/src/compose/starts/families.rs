@@ -44,10 +44,13 @@ impl Finder<'_> {
             }
         }
         for one in &mut all {
-            // Whoever starts the project sets these variables.
-            one.project
-                .problems
-                .retain(|p| !matches!(p, Problem::Unset { name, .. } if habits.given.contains(name)));
+            // Whoever starts the project sets these variables. But a sample does not add a cluster id to an env file that lacks it.
+            let has_env_file = !one.project.env_files.is_empty();
+            let is_given = |name: &String| {
+                habits.given.contains(name)
+                    || habits.in_samples.contains(name) && !(has_env_file && name.ends_with("CLUSTER_ID"))
+            };
+            one.project.problems.retain(|p| !matches!(p, Problem::Unset { name, .. } if is_given(name)));
         }
         all
     }

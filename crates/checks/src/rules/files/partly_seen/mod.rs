@@ -182,6 +182,9 @@ fn unknown_image(cx: &Context<'_>, nodes: &[Place<'_>]) -> Option<Finding> {
     let (_, first, _) = nodes.first()?;
     let read_as = match image_facts(first).name() {
         Some(style) => format!("it works like the {style} image"),
+        None if supply::has_mounted_settings(first) => {
+            "it uses the mounted property file as it is".to_owned()
+        }
         None => "it converts KAFKA_* variables to Kafka settings in the usual way".to_owned(),
     };
     let name = match cx.process_of(first).is_some_and(|process| process.build.is_some()) {

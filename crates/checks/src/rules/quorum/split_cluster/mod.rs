@@ -2,6 +2,7 @@
 //! client takes for one cluster, and nodes whose names and settings show that they are meant as one.
 
 pub(super) mod group;
+mod series;
 
 use crate::base::advice::assignments::Assignments;
 use crate::base::english::join_all;
@@ -9,8 +10,8 @@ use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::voter;
 use model::quorum::is_meant_as_controller;
-use model::unknown_variable::UnknownVariable;
 use model::{Naming, guessed_joins, machine};
+use series::needs_peers;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let start = out.len();
@@ -49,6 +50,8 @@ fn single_nodes<'m>(cx: &WholeRun<'m>) -> Vec<&'m Node> {
 /// What the names of some nodes have in common, from the most to the least.
 #[derive(Clone, Copy)]
 enum Kinship {
+    /// They are one name with a number or a letter, which the original may lack: `kafka`, `kafka2`, `queue-b`.
+    Series,
     /// They are numbered as nodes: `kafka-1`, `host2/server`.
     Nodes,
     /// They differ only in numbers, which may also be those of lessons or sites.
@@ -64,6 +67,7 @@ impl Kinship {
     fn key(self, cx: &Context<'_>, node: &Node) -> Option<String> {
         let file = cx.sources.name(node.anchor.file);
         match self {
+            Kinship::Series => Some(series::key(cx, node)),
             Kinship::Nodes => {
                 let (name, file) = (Naming::of(&node.name), Naming::of(file));
                 (name.is_numbered() || file.is_numbered()).then(|| file.stem + &name.stem)
@@ -86,21 +90,29 @@ fn siblings<'m>(cx: &WholeRun<'m>, mut alone: Vec<&'m Node>, out: &mut Sink) {
     // A program with several lists of brokers, such as MirrorMaker, expects several clusters.
     let with_lists = cx.model.clients.iter().filter(|client| client.bootstrap.len() > 1);
     let mirrored: HashSet<_> = with_lists.filter_map(|client| Some(client.process?.deployment)).collect();
-    for kinship in [Kinship::Nodes, Kinship::Numbers, Kinship::Place, Kinship::Folders] {
+    for kinship in [Kinship::Series, Kinship::Nodes, Kinship::Numbers, Kinship::Place, Kinship::Folders] {
         let mut alike = Groups::default();
         for (key, node) in alone.iter().filter_map(|node| Some((kinship.key(cx, node)?, *node))) {
             alike.add(key, node);
         }
         let mut reported = HashSet::default();
-        for nodes in alike.into_values().filter(|nodes| could_be_one(cx, nodes, kinship)) {
+        for mut nodes in alike.into_values() {
+            if matches!(kinship, Kinship::Series) {
+                series::drop_unrelated_original(cx, &mut nodes);
+            }
+            if !could_be_one(cx, &nodes, kinship) {
+                continue;
+            }
             let has_one_id = nodes.iter().all(|node| node.written_cluster_id().is_some());
             let need_peers = nodes.iter().all(|node| needs_peers(node));
             let is_mirrored =
                 nodes.iter().filter_map(|node| node.process).any(|at| mirrored.contains(&at.deployment));
             let are_many = nodes.len() > 2;
             let is_meant = match kinship {
-                Kinship::Nodes if is_mirrored => are_many && need_peers,
+                Kinship::Series if !series::is_named_as_nodes(cx, &nodes) => need_peers && !is_mirrored,
+                Kinship::Series | Kinship::Nodes if is_mirrored => are_many && need_peers,
                 _ if is_mirrored => false,
+                Kinship::Series => true,
                 Kinship::Nodes => are_many || has_one_id,
                 Kinship::Numbers => are_many && (has_one_id || need_peers || are_hosts(&nodes)),
                 Kinship::Place | Kinship::Folders => are_many && need_peers,
@@ -128,8 +140,10 @@ fn could_be_one(cx: &Context<'_>, nodes: &[&Node], kinship: Kinship) -> bool {
     if cluster_ids.len() > 1 || !nodes.iter().all(|node| cx.model.together(first, node)) {
         return false;
     }
-    if matches!(kinship, Kinship::Nodes) && are_copied_services(cx, nodes) {
-        return true;
+    match kinship {
+        Kinship::Series => return series::are_copies(cx, nodes),
+        Kinship::Nodes if series::are_numbered(cx, nodes) && series::are_copies(cx, nodes) => return true,
+        _ => {}
     }
 
     let mut addresses = HashSet::default();
@@ -141,40 +155,8 @@ fn could_be_one(cx: &Context<'_>, nodes: &[&Node], kinship: Kinship) -> bool {
         })
 }
 
-/// Whether the nodes are three or more copies of one service, which run side by side whatever their ids and addresses are.
-/// Two copies are common in demos of two clusters.
-fn are_copied_services(cx: &Context<'_>, nodes: &[&Node]) -> bool {
-    let [first, _, _, ..] = nodes else { return false };
-    let Some(project) = first.process.map(|at| at.deployment) else { return false };
-    let mut processes = cx.model.deployments.get(project).into_iter().flat_map(|own| &own.processes);
-
-    nodes.iter().all(|node| is_copy_of(cx, node, first))
-        && !processes.any(|process| process.actions().mentions("mirror-maker"))
-}
-
-/// Services that are separate on purpose differ in their release, their networks or the variable for their cluster id.
-fn is_copy_of(cx: &Context<'_>, node: &Node, first: &Node) -> bool {
-    let Some((own, other)) = cx.process_of(node).zip(cx.process_of(first)) else { return false };
-    let id_variable = |node: &Node| UnknownVariable::used_at(cx.model, node.cluster_ids.first()?.span);
-
-    node.process.map(|at| at.deployment) == first.process.map(|at| at.deployment)
-        && own.name.as_str().contains(|c: char| c.is_ascii_digit())
-        && own.image.as_ref().map(Text::as_str) == other.image.as_ref().map(Text::as_str)
-        && own.instance.networks == other.instance.networks
-        && id_variable(node) == id_variable(first)
-}
-
 fn have_own_ids(nodes: &[&Node]) -> bool {
     distinct(nodes.iter().map(|node| node.id())).len() == nodes.len()
-}
-
-/// Is the node of no use alone, because it is not a broker or asks for several replicas?
-fn needs_peers(node: &Node) -> bool {
-    let is_several = |key| {
-        node.lookup(key).known().and_then(|value| value.parse::<i32>().ok()).is_some_and(|factor| factor > 1)
-    };
-    !node.is_broker()
-        || ["offsets.topic.replication.factor", "default.replication.factor"].into_iter().any(is_several)
 }
 
 fn meant_as_one(cx: &Context<'_>, nodes: &[&Node], has_one_id: bool) -> Option<Finding> {
@@ -185,7 +167,9 @@ fn meant_as_one(cx: &Context<'_>, nodes: &[&Node], has_one_id: bool) -> Option<F
         if has_one_id { "share a cluster id" } else { "look like nodes of one cluster" },
         setting.key()
     );
-    Some(each_alone(cx, Finding::at(Code::KL140, setting.place(), message), nodes))
+    let mut finding = Finding::at(Code::KL140, setting.place(), message);
+    finding.former_owner = series::first_numbered(cx, nodes);
+    Some(each_alone(cx, finding, nodes))
 }
 
 /// Completes a finding that points to the voters of the first of these nodes.
@@ -214,7 +198,24 @@ fn each_alone(cx: &Context<'_>, mut finding: Finding, nodes: &[&Node]) -> Findin
     if have_own_ids(nodes) {
         return finding;
     }
-    finding.advise("If they are meant to be separate, declare each as its own [[cluster]] in kraftlint.toml.")
+    finding.advise(if_separate(nodes))
+}
+
+/// A `[[cluster]]` selects whole files, so it cannot tell the services of one file apart.
+fn if_separate(nodes: &[&Node]) -> String {
+    let have_own_files = distinct(nodes.iter().map(|node| node.anchor.file)).len() == nodes.len();
+    if have_own_files {
+        return "If they are meant to be separate, declare each as its own [[cluster]] in kraftlint.toml."
+            .to_owned();
+    }
+    let factors = if nodes.iter().any(|node| needs_peers(node)) {
+        "set their replication factors to 1, and "
+    } else {
+        ""
+    };
+    format!(
+        "If they are meant to be separate, {factors}add `# kraftlint: ignore[KL140] REASON` above the marked line."
+    )
 }
 
 /// The id that each node would have in one cluster, and the advice to set it, if they do not have their own yet.

@@ -84,7 +84,8 @@ pub(super) fn of_comparison(compared: &Comparison<'_>, limits: &Limits<'_>) -> R
 
 /// No file can show how well messages compress, so `--strict` does not ask for that.
 pub(super) fn of_compression(compared: &Comparison<'_>, limits: &Limits<'_>) -> Missing {
-    let help = "If the messages do not compress that well, lower the producer's limit, or raise the limit of the brokers and topics.";
+    let help = "If the messages do not compress that well, lower the producer's limit, or raise the limit of the brokers and \
+                topics (see KL401).";
     Missing::beyond_files(both_limits(compared, limits), compared.producer.place(), help)
 }
 

@@ -2,11 +2,17 @@
 
 use crate::base::lookups::client_limits::{DEFAULT_REQUEST, MAX_REQUEST_SIZE};
 use crate::base::prelude::*;
+use model::inferred::Inferred;
 use model::size_limits::ForeignKey;
 
+pub(super) fn check(cx: &OneCluster<'_>) -> Sink {
+    let keys = Inferred::of(cx.model).size_limits.foreign_keys.get(&cx.at).into_iter().flatten();
+    keys.filter_map(|key| finding(cx, *key)).collect()
+}
+
 /// A lower limit that is ignored rejects no message, so it is no finding.
-pub(super) fn check(cx: &OneCluster<'_>, key: Option<ForeignKey>) -> Option<Finding> {
-    let ForeignKey { place, library, effect, ignored_bytes, advice } = key?;
+fn finding(cx: &OneCluster<'_>, key: ForeignKey) -> Option<Finding> {
+    let ForeignKey { place, library, effect, ignored_bytes, advice } = key;
     let bytes = ignored_bytes.filter(|bytes| *bytes > DEFAULT_REQUEST)?;
 
     let message = format!("{library} ignores this limit of {}, so {effect}", size(bytes));

@@ -127,8 +127,8 @@ fn findings(
     // A limit that Kafka ignores is only reported if the limits that take effect have no problem.
     let producers = Vec::from_iter(reaching.iter().map(|one| one.producer));
     let ignored = if has_fault(&found) { None } else { misplaced.check(brokers, &producers, &limits.files) };
-    let of_library = ignored_key::check(cx, limits.nearby.foreign);
-    let has_limit = has_limit || of_library.is_some();
+    let of_library = ignored_key::check(cx);
+    let has_limit = has_limit || !of_library.is_empty();
     found.extend(ignored.or_else(|| producers_keep_default::check(cx, brokers, &of_brokers, has_limit)));
     found.extend(of_library);
     found.extend(reaching.into_iter().filter_map(message_exceeds_socket_request::of_producer));

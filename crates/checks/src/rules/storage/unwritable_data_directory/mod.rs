@@ -240,12 +240,12 @@ fn finding(same: &[Fault<'_>]) -> Option<Finding> {
         }
     }
     if matches!(first.kind, Kind::NewFolder | Kind::Folder) {
-        finding.not_in_baselines = further_hosts(same);
+        finding.not_in_old_baselines = further_hosts(same);
     }
     Some(finding)
 }
 
-/// The nodes after the first whose mount is in a file of their own. Existing baselines do not list them, and must keep their meaning.
+/// The nodes after the first whose mount is in a file of their own. Older baselines do not list them, and must keep their meaning.
 fn further_hosts(same: &[Fault<'_>]) -> Vec<NodeRef> {
     let mut users: HashMap<FileId, usize> = HashMap::default();
     for file in same.iter().flat_map(|fault| &fault.node.files) {

@@ -1,6 +1,10 @@
-//! An overlay that repeats `image` is a whole project too. Baselines and settings may know its nodes that way, as `compose.yml:kafka`.
+//! The other names by which baselines and settings may know a node.
+//!
+//! An overlay that repeats `image` is a whole project too, with nodes such as `compose.yml:kafka`. A container whose image is built
+//! by hand may be known by its property file.
 
 use crate::base::prelude::*;
+use model::inferred::Inferred;
 use model::stage::Stages;
 
 /// The whole compose files that are stacked with another one.
@@ -13,8 +17,15 @@ impl FormerNames {
     }
 
     pub(super) fn owner(&self, cx: &Context<'_>, finding: &Finding) -> Option<(String, FileId)> {
-        let process = cx.process_of(cx.model.node(*finding.nodes.first()?)?)?;
+        let node = cx.model.node(*finding.nodes.first()?)?;
+        let process = cx.process_of(node)?;
         let place = finding.fingerprint_file.unwrap_or(finding.primary.span.file);
+        if Inferred::of(cx.model).built_by_hand.contains(&node.process?) {
+            let file = *node.mounted_files.first()?;
+            let name = path::file_name(cx.sources.name(file)).trim_end_matches(".properties");
+            return Some((name.to_owned(), if place == process.file { file } else { place }));
+        }
+
         let file = [place, process.file].into_iter().find(|file| self.0.contains(file))?;
         Some((format!("{}:{}", path::file_name(cx.sources.name(file)), process.name), place))
     }

@@ -164,6 +164,14 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
     }
     let compared =
         finding.compared.iter().filter_map(|(at, span)| Some((cx.model.node(*at)?.name.clone(), *span)));
+    let names_of = |nodes: &[NodeRef]| {
+        Vec::from_iter(nodes.iter().filter_map(|at| Some(cx.model.node(*at)?.name.clone())))
+    };
+    let cluster = finding
+        .cluster
+        .filter(|_| (Code::KL310..=Code::KL318).contains(&finding.code))
+        .and_then(|at| cx.cluster_at(at));
+    let brokers = cluster.map_or(0, |cluster| cx.nodes(cluster).filter(|node| node.is_broker()).count());
 
     Diagnostic {
         has_no_owner,
@@ -188,9 +196,9 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
             is_fix_withheld: false,
             blamed,
             former_owner: finding.former_owner,
-            not_in_baselines: Vec::from_iter(
-                finding.not_in_baselines.iter().filter_map(|at| Some(cx.model.node(*at)?.name.clone())),
-            ),
+            not_in_baselines: names_of(&finding.not_in_baselines),
+            not_in_old_baselines: names_of(&finding.not_in_old_baselines),
+            brokers,
             is_hint_in_old_baselines: finding.is_hint_in_old_baselines,
             is_worsened: finding.is_worsened,
             former_key: None,

@@ -1,0 +1,3 @@
+class Events extends Photos {
+  void publish(byte[] body) { template.send("events", body); }
+}
