@@ -5,7 +5,7 @@
 #
 # It has no shell and runs as nobody, so the files must be readable by everyone; otherwise add --user "$(id -u):$(id -g)".
 # This image uses musl, so the program is static.
-FROM docker.io/library/rust:1.89-alpine AS build
+FROM docker.io/library/rust:1.100-alpine AS build
 # Build scripts and the allocator need the C library.
 RUN apk add --no-cache musl-dev
 WORKDIR /build

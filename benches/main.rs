@@ -596,7 +596,7 @@ fn measure_with(program: &Path, arguments: &[&OsStr], folder: &Path, input: &[u8
     fs::write(&given, input)?;
     let output = || File::create(Path::new(env!("CARGO_TARGET_TMPDIR")).join("bench-output"));
     let start = Instant::now();
-    let mut child = Command::new(program)
+    let child = Command::new(program)
         .args(arguments)
         .current_dir(folder)
         .stdin(File::open(given)?)

@@ -24,7 +24,7 @@ def key_of(summary: Json) -> tuple[str, ...]:
 
 @dataclass(frozen=True)
 class Item:
-    package: "Package"
+    package: Package
     id: int
 
     @property
@@ -51,7 +51,7 @@ class Item:
     def is_exhaustive(self) -> bool:
         return "non_exhaustive" not in str(self.json["attrs"])
 
-    def children(self, ids: Iterable[int]) -> list["Item"]:
+    def children(self, ids: Iterable[int]) -> list[Item]:
         return [Item(self.package, id) for id in ids]
 
 

@@ -10,7 +10,7 @@ permissions: {}
 
 env:
   # A newer clippy has new warnings, and `.ci/run` denies them all.
-  RUSTUP_TOOLCHAIN: 1.95.0
+  RUSTUP_TOOLCHAIN: 1.100.1
 
 concurrency:
   group: release-${{ github.ref }}
@@ -28,6 +28,13 @@ jobs:
       - if: github.event_name == 'push'
         run: dist/release check "$GITHUB_REF_NAME"
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --no-self-update --profile minimal --component clippy,rustfmt --target wasm32-unknown-unknown
+      - uses: actions/setup-python@6d4fd22b20465ccc0f7354476588e8df7c9ca0e0 # v7.1.0
+        with:
+          python-version: "3.15"
+      - uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
+        with:
+          node-version: 26
+          package-manager-cache: false
       - run: .ci/run
 
   # Each on a machine of its own kind: the program writes its completions and manual page itself.
@@ -99,6 +106,9 @@ jobs:
           rust-toolchain: ${{ env.RUSTUP_TOOLCHAIN }}
           # It writes metadata 2.4. The action that publishes rejects 2.5.
           maturin-version: v1.17.3
+      - uses: actions/setup-python@6d4fd22b20465ccc0f7354476588e8df7c9ca0e0 # v7.1.0
+        with:
+          python-version: "3.15"
       - run: dist/release try wheels/*.whl
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
@@ -144,6 +154,10 @@ jobs:
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --no-self-update --profile minimal --target wasm32-unknown-unknown
       - run: cargo install mdbook --version 0.4.52 --locked
       - run: KRAFTLINT_HOME="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME" docs/build
+      - uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
+        with:
+          node-version: 26
+          package-manager-cache: false
       - run: docs/playground/build
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:

@@ -1,6 +1,6 @@
 module kraftlint/oracle/compose
 
-go 1.24
+go 1.27
 
 require (
 	github.com/compose-spec/compose-go/v2 v2.16.2

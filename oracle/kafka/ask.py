@@ -6,12 +6,12 @@ import re
 import sys
 import tempfile
 from collections.abc import Sequence
-from typing import Any, Optional
+from typing import Any
 
 import jars
 
 # Kafka's error, or None if it accepts the case.
-Answer = Optional[str]
+type Answer = str | None
 
 
 def escape(text: str) -> str:

@@ -82,7 +82,7 @@ class Boot(Machines):
             try:
                 with urllib.request.urlopen(f"http://{self.address(path.split('/')[0])}:8083/health", timeout=STEP):
                     return "works"
-            except (OSError, urllib.error.URLError):
+            except OSError, urllib.error.URLError:
                 continue
         return shorten(telling(self.log(path)) or "no answer", self.root)
 

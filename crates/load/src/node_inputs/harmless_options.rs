@@ -77,7 +77,7 @@ fn in_command(words: &[Word<'_>], may_wait: bool) -> Vec<Range<usize>> {
             ("--wait", None) if is_up && may_wait => Some(word),
             ("--quiet-pull", None) if is_up => Some(word),
             ("--wait-timeout", _) if !is_up => None,
-            ("--progress" | "--wait-timeout", Some(value)) => Some(word).filter(|_| is_plain(option, value)),
+            ("--progress" | "--wait-timeout", Some(value)) => is_plain(option, value).then_some(word),
             ("--progress" | "--wait-timeout", None) => {
                 words.next().filter(|value| is_plain(option, value.text))
             }

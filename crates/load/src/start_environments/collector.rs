@@ -46,7 +46,7 @@ impl<'c, 'r> Collector<'c, 'r> {
             for export in values {
                 let is_known =
                     !is_replaced(export, &loaded) && !self.is_from_make(&export.name, &export.value);
-                let value = Some(&export.value).filter(|_| is_known);
+                let value = is_known.then_some(&export.value);
                 self.add_variable(name, value, export.name.span(), is_certain && export.is_certain);
             }
         }

@@ -439,8 +439,8 @@ impl<'s, 't> Loader<'s, 't> {
         let shape = if open.is_mapping {
             let first = self.tree.pairs.len();
             // A last key without a value is dropped, because the document broke there.
-            let pairs = children.chunks_exact(2);
-            self.tree.pairs.extend(pairs.filter_map(|pair| Some((*pair.first()?, *pair.get(1)?))));
+            let (pairs, _) = children.as_chunks();
+            self.tree.pairs.extend(pairs.iter().map(|&[key, value]| (key, value)));
             Shape::Mapping {
                 has_merge: false,
                 has_duplicate: false,

@@ -596,7 +596,7 @@ impl State<'_> {
     /// The value of `NAME=value` or `NAME+=value`.
     fn assigned_value(&self, name: &str, value: Text, appends: bool) -> Option<Text> {
         if !appends || self.repeats() && self.is_unset(name) {
-            return Some(value).filter(|_| !self.opaque.contains(name));
+            return (!self.opaque.contains(name)).then_some(value);
         }
         let mut whole = self.variable(name).filter(|_| self.repeats())?.text.clone();
         whole.push(value.slice());
