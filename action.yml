@@ -26,6 +26,9 @@ inputs:
   upload-sarif:
     description: "Set to true to upload all current findings to code scanning, even if since is set. The job needs the permission security-events: write, and in a private repository also actions: read"
     default: "false"
+  sarif-category:
+    description: "Category of the upload to code scanning. By default, it is made of working-directory and paths. Set it if the jobs of a matrix differ in something else"
+    default: ""
   working-directory:
     description: Folder to run in. Annotations only work from the repository root
     default: .
@@ -68,6 +71,9 @@ runs:
       if: inputs.upload-sarif == 'true'
       shell: bash
       working-directory: ${{ inputs.working-directory }}
+      env:
+        KRAFTLINT_PATHS: ${{ inputs.paths }}
+        KRAFTLINT_CATEGORY: ${{ inputs.sarif-category }}
       run: '"$GITHUB_ACTION_PATH/dist/action/category" >>"$GITHUB_OUTPUT"'
     - name: Run kraftlint
       id: run

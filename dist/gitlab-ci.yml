@@ -7,7 +7,8 @@
 #     KRAFTLINT_REVISION: a commit, if you do not want the newest
 #
 # The job builds each revision of kraftlint once and caches it, unless you give it an `image` that has kraftlint and git. Set that, and the
-# variables below, in your own `kraftlint:` job. The report: https://docs.gitlab.com/ci/testing/code_quality/
+# variables below, in your own `kraftlint:` job. If your `stages` do not list `test`, set another `stage` there too.
+# The report: https://docs.gitlab.com/ci/testing/code_quality/
 #
 # These jobs have no `rules`, so they run in the same pipelines as any other job without rules. If the tests that decide your merges have
 # `rules` or `only` for one kind of pipeline, give these jobs the same. Once a merge request has a merge request pipeline, GitLab ignores
@@ -29,7 +30,7 @@ kraftlint:
       if ! command -v kraftlint; then
         program="$PWD/.kraftlint-program"
         export PATH="$program/bin:$PATH"
-        # The newest commit, a branch or a tag may move while the cache key stays the same. A hash matches nothing here.
+        # The newest commit or a tag may move while the cache key stays the same. A hash matches nothing here.
         wanted="$KRAFTLINT_REVISION $(git ls-remote "${KRAFTLINT_REPOSITORY:?}" "${KRAFTLINT_REVISION:-HEAD}")"
         if ! kraftlint --version 2>/dev/null || [ "$(cat "$program/revision")" != "$wanted" ]; then
           cargo install --locked --force --root "$program" --git "$KRAFTLINT_REPOSITORY" ${KRAFTLINT_REVISION:+--rev $KRAFTLINT_REVISION} kraftlint

@@ -13,6 +13,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("action with a version that is none", bad_version),
     ("action since a branch, tag or commit", revisions),
     ("action since what only the clone can name", local_revisions),
+    ("action in a partial clone", partial_clone),
     ("action since an unknown revision", unknown_revision),
     ("action compares a pull request with the commit that it was merged onto", moved_base_branch),
     ("action compares a checked-out branch with the base branch", checked_out_branch),
@@ -79,6 +80,19 @@ fn revisions(c: &mut Complaints) {
         job.is_stopped_by("KL952", c);
         c.lacks(&job.log, &["KL130", "fatal"]);
     }
+}
+
+fn partial_clone(c: &mut Complaints) {
+    let runner = Runner::new("partial clone", CLUSTER, NEW_VOLUME);
+    runner.ask(
+        "origin",
+        "git config uploadpack.allowFilter true && git config uploadpack.allowAnySHA1InWant true",
+    );
+    runner.ask(
+        "clone",
+        "git config remote.origin.promisor true && git config remote.origin.partialclonefilter blob:none",
+    );
+    action(&runner, &[("since", "main")]).is_stopped_by("KL952", c);
 }
 
 fn local_revisions(c: &mut Complaints) {
@@ -184,12 +198,31 @@ fn paths_in_sarif(c: &mut Complaints) {
 fn two_uploads(c: &mut Complaints) {
     let runner = Runner::new("two uploads", CLUSTER, "");
     let mut job = Job::start(&runner, &Event::PULL_REQUEST);
-    for input in [("paths", "."), ("paths", "host1"), ("working-directory", "host2")] {
+    let inputs = [
+        ("paths", "."),
+        ("paths", "host1"),
+        ("working-directory", "host2"),
+        ("args", "--strict"),
+        ("paths", "./host1/\nhost2"),
+        ("sarif-category", "staging"),
+    ];
+    for input in inputs {
         job.run_action(&runner, &[UPLOAD, ("fail-on", "never"), input]);
     }
 
     let categories = Vec::from_iter(job.uploads.iter().map(|(category, _)| category.as_str()));
-    c.equal("categories", &vec!["kraftlint", "kraftlint-2", "kraftlint/host2"], &categories);
+    c.equal(
+        "categories",
+        &vec![
+            "kraftlint",
+            "kraftlint/host1",
+            "kraftlint/host2",
+            "kraftlint-2",
+            "kraftlint/host1,host2",
+            "staging",
+        ],
+        &categories,
+    );
     c.lacks(&job.uploads[1].1, &["host3/compose.yml"]);
 }
 
