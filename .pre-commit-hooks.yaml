@@ -15,7 +15,7 @@
       \.(ya?ml|properties|env|sh|bash|service|container|mk|j2|conf|cfg|tftpl|tpl|tmpl|template|json|dockerfile|ini|inv)
       | (^|/)(\.?env|dockerfile|containerfile|inventory|[^/]*hosts)(\.[^/]*)?
       | (^|/)((inventory|inventories|environments|group_vars|host_vars|envs?)/.*|production|staging)
-      | (^|/)(kraftlint\.toml|(gnu)?makefile|(user[-_]?data|cloud-config|cloud-init)(\.txt)?)
+      | (^|/)(\.?kraftlint\.toml|(gnu)?makefile|(user[-_]?data|cloud-config|cloud-init)(\.txt)?)
     )$
   pass_filenames: false
   require_serial: true
@@ -41,7 +41,7 @@
       \.(ya?ml|properties|env|sh|bash|service|container|mk|j2|conf|cfg|tftpl|tpl|tmpl|template|json|dockerfile|ini|inv)
       | (^|/)(\.?env|dockerfile|containerfile|inventory|[^/]*hosts)(\.[^/]*)?
       | (^|/)((inventory|inventories|environments|group_vars|host_vars|envs?)/.*|production|staging)
-      | (^|/)(kraftlint\.toml|(gnu)?makefile|(user[-_]?data|cloud-config|cloud-init)(\.txt)?)
+      | (^|/)(\.?kraftlint\.toml|(gnu)?makefile|(user[-_]?data|cloud-config|cloud-init)(\.txt)?)
     )$
   pass_filenames: false
   require_serial: true

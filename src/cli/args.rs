@@ -103,7 +103,7 @@ pub(super) struct Check {
         num_args = 0..=1,
         require_equals = true,
         default_missing_value = "",
-        conflicts_with_all = ["fix", "diff"],
+        conflicts_with_all = ["fix", "diff", "no_ignore_comments"],
         help_heading = "Known findings"
     )]
     pub(super) add_ignore: Option<String>,
@@ -379,6 +379,9 @@ pub(super) struct RuleArgs {
     /// Require a reason in every ignore comment
     #[arg(long, help_heading = "Rules")]
     pub(super) require_reason: bool,
+    /// Disregard all ignore comments, and the deletions that `.kraftlint-deletions` accepts
+    #[arg(long, help_heading = "Rules")]
+    pub(super) no_ignore_comments: bool,
 }
 
 /// What is read, and how.

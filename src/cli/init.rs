@@ -9,7 +9,7 @@ use std::path::Path;
 use super::args::{Init, Reading, RuleArgs};
 use super::write::{self, Change};
 use super::{Failure, Outcome, note, read};
-use crate::config::{NAME, find};
+use crate::config::{NAME, NAMES, find};
 use crate::names::ClusterNames;
 use crate::output;
 use crate::paths::folder_of;
@@ -21,8 +21,9 @@ use reading::source::path;
 
 pub(super) fn run(args: &Init) -> Result<Outcome, Failure> {
     let target = path::join(&args.folder, NAME);
-    if Path::new(&target).exists() {
-        return Err(Failure(format!("{target} already exists")));
+    let mut own = NAMES.iter().map(|name| path::join(&args.folder, name));
+    if let Some(existing) = own.find(|file| Path::new(file).exists()) {
+        return Err(Failure(format!("{existing} already exists")));
     }
 
     let above = find::nearest_to(&args.folder, None);
@@ -47,7 +48,7 @@ pub(super) fn run(args: &Init) -> Result<Outcome, Failure> {
 /// The way from `folder` up to a settings `file`.
 fn seen_from(folder: &str, file: &str) -> Option<String> {
     let depth = folder_of(folder)?.strip_prefix(folder_of(path::parent(file))?).ok()?.components().count();
-    Some("../".repeat(depth) + NAME)
+    Some("../".repeat(depth) + path::file_name(file))
 }
 
 /// The file. Keys come before tables, so that each line can be uncommented by itself.

@@ -33,6 +33,7 @@ pub(super) fn with_rules(args: &Reading, rules: &RuleArgs, only_tracked: bool) -
     run.add(Purpose::Rules, "--fail-on", name_of(rules.fail_on));
     run.add_flag(Purpose::Rules, "--strict", rules.strict);
     run.add_flag(Purpose::Rules, "--require-reason", rules.require_reason);
+    run.add_flag(Purpose::Rules, "--no-ignore-comments", rules.no_ignore_comments);
     run.add_flag(Purpose::Commit, "--tracked", only_tracked);
     run
 }

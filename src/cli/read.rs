@@ -118,6 +118,9 @@ pub(super) fn complete(
     nested::add(input, &overrides(args, rules), copy)?;
     let choice = choice(rules, &input.settings)?;
     input.settings.choose(&choice);
+    if rules.no_ignore_comments {
+        input.settings.disregard_comments();
+    }
     Ok(())
 }
 

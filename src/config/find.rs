@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use super::NAME;
+use super::NAMES;
 use crate::paths::{folder_of, work_tree, working_directory};
 use reading::source::{Untracked, fs, native, path};
 
@@ -33,11 +33,11 @@ pub(crate) fn all_above(root: &str, untracked: Option<&Untracked>) -> Vec<String
 
     let mut names = Vec::new();
     for above in folder.ancestors().take_while(|above| above.starts_with(top)) {
-        let file = above.join(NAME);
-        let name = native::from_system(&file);
-        if !fs::is_file(&file) || untracked.is_some_and(|untracked| untracked.hides(&name)) {
+        let files = NAMES.iter().map(|name| above.join(name)).filter(|file| fs::is_file(file));
+        let mut own = files.map(|file| native::from_system(&file));
+        let Some(name) = own.find(|name| !untracked.is_some_and(|untracked| untracked.hides(name))) else {
             continue;
-        }
+        };
         names.push(match &here {
             Some(here) => path::relative(&name, &native::from_system(here)),
             None => name,

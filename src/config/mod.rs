@@ -33,6 +33,9 @@ use reading::source::{Glob, fs, native, path, without_dot};
 /// The name of the settings file.
 pub(crate) const NAME: &str = "kraftlint.toml";
 
+/// The names under which it is found. If a folder has both files, the first one counts.
+pub(crate) const NAMES: [&str; 2] = [NAME, ".kraftlint.toml"];
+
 /// The contents of the settings file, or the defaults.
 #[derive(Debug, Default)]
 pub(crate) struct Config {

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use super::overrides::{self, Overridden, Overrides};
 use super::{Input, outer};
-use crate::config::{self, Config, NAME, find, notes};
+use crate::config::{self, Config, NAMES, find, notes};
 use crate::failure::Failure;
 use crate::paths;
 use engine::nested::{self, Folder};
@@ -103,7 +103,8 @@ impl Search<'_> {
 
     /// The new files that have no other new one above them.
     fn next_level(&mut self, disk: &DiskFiles) -> Vec<String> {
-        let mut listed = disk.listed(&|name| name == NAME);
+        let mut listed = disk.listed(&|name| NAMES.contains(&name));
+        // This puts outer folders first, and `kraftlint.toml` before `.kraftlint.toml`.
         listed.order_by_key(String::len);
 
         let (mut level, mut taken) = (Vec::new(), HashSet::default());

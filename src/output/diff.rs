@@ -67,7 +67,9 @@ impl Patch {
     fn file(&mut self, name: &str, old: &Side<'_>, new: &Side<'_>) {
         let changes = changes(old, new);
         if !changes.is_empty() {
-            self.text.push_str(&format!("--- a/{name}\n+++ b/{name}\n"));
+            // Without a tab behind it, `patch` ends the name at its first space.
+            let end = if name.contains(' ') { "\t" } else { "" };
+            self.text.push_str(&format!("--- a/{name}{end}\n+++ b/{name}{end}\n"));
         }
         // A script only gets the one line after a change without which `git apply` refuses it.
         let (before, after) = if mask::is_configuration(old.view.file) { (CONTEXT, CONTEXT) } else { (0, 1) };

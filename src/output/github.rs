@@ -42,7 +42,7 @@ fn annotation(kind: &str, d: &Diagnostic, views: &Views<'_>, out: &mut dyn io::W
     let span = d.primary.span;
     let (line, column) = views.position(span);
     let (end_line, end_column) = views.position(Span { start: span.end, ..span });
-    write!(out, "::{kind} file={},line={line}", property(&views.path(span)))?;
+    write!(out, "::{kind} file={},line={line}", tame(&property(&views.path(span)), Audience::People))?;
     // Columns only make sense within a single line.
     if end_line == line {
         write!(out, ",col={column},endColumn={}", end_column.saturating_sub(1).max(column))?;

@@ -11,7 +11,7 @@ const FILES = [
   ...[
     "**/*.{properties,env,service,container,conf,cfg,json,j2,tpl,tmpl,tftpl,mk,dockerfile}",
     "**/{.env,Dockerfile,Containerfile,user-data,user_data}*",
-    "**/{Makefile,makefile,GNUmakefile,kraftlint.toml}",
+    "**/{Makefile,makefile,GNUmakefile,kraftlint.toml,.kraftlint.toml}",
     "**/{*.yml,*.ini,*.template,*hosts}",
     "**/{inventory,inventories,group_vars,host_vars}/**",
     "**/*.{py,js,mjs,cjs,ts,go,java,kt,cs,rb,php,rs}",

@@ -205,6 +205,7 @@ pub struct Selection {
     unchanged: Arc<Unchanged>,
     history: Arc<History>,
     assumes_plain_starts: bool,
+    disregards_comments: bool,
     surveyor: Option<Arc<dyn Surveyor>>,
 }
 
@@ -266,6 +267,18 @@ pub fn with_plain_starts(settings: &Settings) -> Settings {
     let mut settings = settings.clone();
     settings.selection.assumes_plain_starts = true;
     settings
+}
+
+impl Settings {
+    /// `--no-ignore-comments`: no comment hides a finding, and no list accepts a deletion.
+    pub fn disregard_comments(&mut self) {
+        self.selection.disregards_comments = true;
+    }
+
+    /// Whether [`Settings::disregard_comments`] was called.
+    pub fn disregards_comments(&self) -> bool {
+        self.selection.disregards_comments
+    }
 }
 
 /// What is known about the files of this run that are not on a disk.

@@ -49,7 +49,8 @@ pub(super) fn choose(
     let mut switched_off = BTreeSet::from_iter(serious.map(|finding| finding.code));
 
     let mut suppressions = comments(before, loaded, &cx);
-    let new_lines = before.map(|before| NewLines::since(before, cx.model)).unwrap_or_default();
+    let with_lists = before.filter(|_| !settings.disregards_comments());
+    let new_lines = with_lists.map(|before| NewLines::since(before, cx.model)).unwrap_or_default();
 
     for gap in found.iter_mut().filter(|finding| finding.fails_strict() && cx.settings_for(finding).strict) {
         gap.raise(Severity::Error);
@@ -133,6 +134,9 @@ fn is_any_shown(
 }
 
 fn comments(before: Option<&Revision>, loaded: &Loaded, cx: &Context<'_>) -> Suppressions {
+    if cx.settings.disregards_comments() {
+        return Suppressions::default();
+    }
     let needs_reason = |file| cx.settings_in(file).require_reason;
     let mut suppressions = Suppressions::read(&loaded.comments, cx.model, cx.sources, needs_reason);
     if let Some(before) = before {

@@ -6,6 +6,7 @@
 
 use super::broker_addresses::{leads_to_broker, looks_at_itself};
 use super::clients;
+use super::other_projects::Projects;
 use super::proxies::passes_on;
 use crate::shared::addresses::addresses;
 use crate::shared::code_search::{is_about_kafka, speaks_of_kafka};
@@ -26,6 +27,7 @@ pub(super) const LARGEST: usize = 128 * 1024;
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRef, String)]) -> Vec<Client> {
     let mut found = Vec::new();
     let mut listed: Option<Vec<String>> = None;
+    let mut projects = None;
     let known: HashSet<ProcessRef> = model.clients.iter().filter_map(|client| client.process).collect();
     for (at, name) in unknown {
         let (Some(process), Some(deployment)) = (model.process(*at), model.deployment_of(*at)) else {
@@ -64,6 +66,9 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRe
             .collect();
         inside.order();
         inside.dedup();
+        if let Some(build) = &process.build {
+            projects.get_or_insert_with(|| Projects::list(reader)).keep_own(reader, build, &mut inside);
+        }
         let script = built.as_ref().map_or_else(|| process.actions(), |built| process.start_actions(built));
         let bootstrap = in_code(reader, &inside, script, shares_code(deployment, process), |file, text| {
             let all = || addresses_in(model, file, text);

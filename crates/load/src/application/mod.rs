@@ -18,6 +18,7 @@ mod mentions;
 mod misread;
 mod mounted_settings;
 mod on_host;
+mod other_projects;
 mod outputs;
 mod own_container;
 mod program_files;

@@ -144,5 +144,11 @@ fn in_file(reader: &mut Reader<'_>, name: &str, target: &Text) -> Vec<(Text, Tex
     let is_for_kafka = contains_any(&lower, &["kafka", "bootstrap.servers"]);
     let found = addresses(code.slice())
         .filter(|a| is_for_kafka || !address::is_loopback(address::host_of(a.as_str())));
-    found.map(|a| (target.clone(), a.to_text())).collect()
+    found.filter(|a| !is_for_jmx(*a)).map(|a| (target.clone(), a.to_text())).collect()
+}
+
+/// Whether an address is the `hostPort` of Prometheus' JMX exporter, which speaks JMX and not Kafka's protocol.
+fn is_for_jmx(address: Slice<'_>) -> bool {
+    let before = address.text().as_str().get(..address.bounds().start).unwrap_or_default();
+    before.trim_end_matches([' ', '"', '\'', ':']).ends_with("hostPort")
 }

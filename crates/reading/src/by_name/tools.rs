@@ -16,6 +16,11 @@ pub const COMPOSE_FILES: [&str; 4] =
 pub const BUILD_FILES: [&str; 7] =
     ["pom.xml", "build.gradle", "build.gradle.kts", "package.json", "go.mod", "Cargo.toml", "pyproject.toml"];
 
+/// Whether a file of this name makes its folder a project: one of [`BUILD_FILES`], or a project of .NET.
+pub fn is_project_file(name: &str) -> bool {
+    BUILD_FILES.contains(&name) || name.ends_with(".csproj") || name.ends_with(".fsproj")
+}
+
 /// The files that may name the libraries of a program, in the order in which they are searched.
 pub const DEPENDENCY_FILES: [&str; 8] = [
     "pyproject.toml",

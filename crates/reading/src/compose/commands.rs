@@ -49,6 +49,8 @@ pub struct Command {
     pub is_in_test: bool,
     /// Its shell may get the variables of a `.env` in a way that its values do not show.
     pub may_load_dotenv: bool,
+    /// See [`Start::is_in_prose`](super::Start::is_in_prose).
+    pub(super) is_in_prose: bool,
     pub(super) is_stack: bool,
     pub(super) env_files: Vec<String>,
     pub(super) project_directory: Option<String>,
@@ -244,7 +246,9 @@ fn is_other_env_file(name: &str) -> bool {
 fn commands(file: &str, text: &str) -> Vec<Command> {
     let text = text.replace('\r', "").replace("\\\n", " ").replace(" `\n", " ");
     let (mut found, mut entered, mut exported) = (Vec::new(), String::new(), Vec::new());
+    let mut is_in_block = false;
     for line in text.lines() {
+        is_in_block ^= line.trim_start().starts_with("```");
         if line.starts_with("```") {
             entered.clear();
             exported.clear();
@@ -252,6 +256,7 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
         if !contains_any(line, &["compose", "-f ", "COMPOSE_FILE=", "stack deploy", "cd "]) {
             continue;
         }
+        let is_in_prose = is_prose(file, line, is_in_block);
         let line = with_holes(line).replace('\\', "/").replace("FILE=\"", "FILE=").replace("FILE='", "FILE=");
         let words = line
             .split([' ', '\t', '"', '\'', '`', '[', ']', '(', ')'])
@@ -277,11 +282,22 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
             command
                 .folders
                 .extend(path::folders_above(file).filter(|_| !entered.is_empty()).map(str::to_owned));
-            found.push(Command { file: file.to_owned(), is_remote, ..command });
+            found.push(Command { file: file.to_owned(), is_remote, is_in_prose, ..command });
             at = next;
         }
     }
     found
+}
+
+/// Whether a line is a comment, or a sentence of a guide. A line that only has a command is neither, even outside of a code block.
+fn is_prose(file: &str, line: &str, is_in_block: bool) -> bool {
+    let is_guide = file.ends_with(".md") || path::file_name(file).to_ascii_lowercase().starts_with("readme");
+    if is_in_block || !is_guide {
+        return line.trim_start().starts_with('#');
+    }
+    let command = line.trim_start_matches(|c: char| c.is_ascii_digit() || " \t-*.$>`".contains(c));
+    !line.starts_with("    ")
+        && !["docker", "sudo ", "podman", "cd "].iter().any(|word| command.starts_with(word))
 }
 
 /// Whether a text has one of the ways to run Docker on another machine.

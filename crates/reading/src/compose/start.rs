@@ -49,6 +49,9 @@ pub struct Start {
     pub is_remote: bool,
     /// The machines that its command names with `ssh`, `--context` or the like, from the outside in. They may have holes.
     pub hosts: Vec<String>,
+    /// Its command is only part of a sentence or a comment.
+    #[doc(hidden)]
+    pub is_in_prose: bool,
     /// Its command is in a test, which throws the containers away.
     pub is_in_test: bool,
     /// One of its overlays is a *trial overlay*: one for development, debugging, tests, CI or staging.

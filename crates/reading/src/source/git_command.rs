@@ -42,7 +42,7 @@ pub(super) fn git(folder: &str, arguments: &[&str]) -> Result<Vec<u8>, String> {
     output(command(folder), arguments)
 }
 
-/// The output of a git command; if it fails, its last line.
+/// The output of a git command; if it fails, its error as one line.
 pub(super) fn output(mut git: Command, arguments: &[&str]) -> Result<Vec<u8>, String> {
     let output = git.args(arguments).output().map_err(|e| format!("cannot run git: {e}"))?;
     let is_cut_off = arguments.contains(&"-z") && output.stdout.last().is_some_and(|last| *last != 0);
@@ -50,8 +50,15 @@ pub(super) fn output(mut git: Command, arguments: &[&str]) -> Result<Vec<u8>, St
         return Ok(output.stdout);
     }
     let text = line(&output.stderr);
-    let last = text.lines().next_back().unwrap_or("").trim_start_matches("fatal: ").to_owned();
-    Err(if last.is_empty() { format!("git {} failed", arguments.first().unwrap_or(&"")) } else { last })
+    // Advice may follow the cause, and must stay with it: "dubious ownership", and then how to allow the folder.
+    let cause =
+        text.rsplit_once("fatal: ").map(|(_, cause)| cause).or(text.lines().next_back()).unwrap_or("");
+    let cause = Vec::from_iter(cause.lines().map(str::trim).filter(|line| !line.is_empty()));
+    Err(match cause.as_slice() {
+        [] => format!("git {} failed", arguments.first().unwrap_or(&"")),
+        [only] => (*only).to_owned(),
+        [first, advice @ ..] => format!("{}. {}", first.trim_end_matches('.'), advice.join(" ")),
+    })
 }
 
 /// The records between NUL bytes. Names that are not UTF-8 are skipped, as on disk.

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use super::{Test, cluster, piped};
+use crate::harness::scenarios::plain_values::{self, words, written};
 use crate::harness::support::Complaints;
 use crate::harness::support::folders::empty;
 use crate::harness::support::run::{self, refused};
@@ -26,6 +27,8 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("explain a size that is another protocol", other_protocol),
     ("explain which side rejected a large message", large_message),
     ("explain leaves out the causes that the files rule out", ruled_out),
+    ("explain leads with the likeliest cause", likeliest_cause),
+    ("explain names a controller whose files are right", controller_is_down),
     ("KL401 says to rename the key of a topic on a broker", renamed_limit),
 ];
 
@@ -39,6 +42,59 @@ fn rules(c: &mut Complaints) {
     let codes: Vec<_> =
         listed.as_array().into_iter().flatten().filter_map(|rule| rule["code"].as_str()).collect();
     c.equal("rules as JSON", &known, &codes);
+}
+
+fn likeliest_cause(c: &mut Complaints) {
+    const REFUSED: &str = "could not be established. Node may not be available.";
+    let rows = [
+        (
+            "Couldn't resolve server bus:9092 from bootstrap.servers as DNS resolution failed for bus"
+                .to_owned(),
+            "KL801",
+            "KL119",
+        ),
+        (
+            format!("[Producer clientId=a] Connection to node -1 (localhost/127.0.0.1:9092) {REFUSED}"),
+            "KL801",
+            "KL116",
+        ),
+        (
+            format!("[Consumer clientId=a] Connection to node 3 (localhost/127.0.0.1:9092) {REFUSED}"),
+            "KL221",
+            "KL117",
+        ),
+        (format!("[RaftManager id=1] Connection to node 3 (/10.7.0.3:9093) {REFUSED}"), "KL117", "KL801"),
+        (
+            "inter.broker.listener.name must be a listener name defined in advertised.listeners.".to_owned(),
+            "KL230",
+            "KL801",
+        ),
+    ];
+    let folder = empty("explain-likeliest");
+    for (line, first, other_side) in rows {
+        let text = run::run(&folder, &["explain", &line]).out;
+        c.has(&text, &[&format!("`kraftlint explain {first}`")]);
+        c.lacks(&text, &[other_side]);
+    }
+    c.has(
+        &run::run(&folder, &["explain", "Unexpected error INCONSISTENT_CLUSTER_ID in FETCH response"]).out,
+        &["KL134"],
+    );
+}
+
+fn controller_is_down(c: &mut Complaints) {
+    let folder = written(&[("compose.yml", &plain_values::cluster())]);
+    let explained = |address: &str| {
+        let line = format!(
+            "[RaftManager id=1] Connection to node 2 ({address}) could not be established. Node may not be available."
+        );
+        words(&run::run(folder.path(), &["explain", &line]).out)
+    };
+
+    let text = explained("kafka2/172.18.0.3:9093");
+    c.has(&text, &["node 2, which is kafka2", "no firewall blocks port 9093"]);
+    c.lacks(&text, &["KL117", "KL240", "KL801"]);
+    c.lacks(&explained("kafka2/172.18.0.3:9094"), &["the right address"]);
 }
 
 fn large_folder(c: &mut Complaints) {

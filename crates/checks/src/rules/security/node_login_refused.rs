@@ -1,6 +1,7 @@
 //! KL712, and KL232 and KL233 for mechanisms: a node logs in at another one that does not accept it.
 
 use super::majority::by_count;
+use crate::base::advice::assignments::Assignments;
 use crate::base::lookups::calls::{Call, Side};
 use crate::base::prelude::*;
 use model::{Answer, Login, Misfit, Refusal};
@@ -74,9 +75,9 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
         // KL702 finds a node that has no login for the default mechanism.
         Misfit::Mechanism(_) if itself && by.is_none() => return None,
         Misfit::Mechanism(enabled) => {
-            let code = match call.side {
-                Side::Controllers => Code::KL233,
-                Side::Brokers => Code::KL232,
+            let (code, mechanism_key) = match call.side {
+                Side::Controllers => (Code::KL233, "sasl.mechanism.controller.protocol"),
+                Side::Brokers => (Code::KL232, "sasl.mechanism.inter.broker.protocol"),
             };
             let message = format!(
                 "{node} authenticates with {mechanism}, but {at} only accepts {}",
@@ -88,10 +89,13 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
                     .label(format!("{mechanism} is the default"))
                     .key(call.key),
             };
-            finding
-                .related_value(place, "the enabled mechanisms")
-                .help(result)
-                .advise("Use the same mechanism on every node, and list it in sasl.enabled.mechanisms.")
+            let advice = match (by, enabled.as_slice()) {
+                (None, [only]) => {
+                    Assignments::one(call.node, mechanism_key, only).advice_after("On every node,")
+                }
+                _ => "Use the same mechanism on every node, and list it in sasl.enabled.mechanisms.".into(),
+            };
+            finding.related_value(place, "the enabled mechanisms").help(result).advise(advice)
         }
         Misfit::User | Misfit::Password => {
             let own = own.as_ref()?;
@@ -119,15 +123,29 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
                     },
                 ),
             };
-            Finding::at(Code::KL712, own.place, message)
+            let own_password =
+                password_elsewhere(own.place, "password=").filter(|_| matches!(why, Misfit::Password));
+            let mut finding = Finding::at(Code::KL712, own_password.unwrap_or(own.place), message);
+            // Baselines know the finding by the file that has the login.
+            finding.fingerprint_file = own_password.map(|_| own.place.span().file);
+            let expected =
+                password_elsewhere(place, &format!("user_{}=", own.user)).filter(|_| own_password.is_some());
+            finding
                 .label("this node's credentials")
-                .related_value(place, format!("the users of {other}"))
+                .related_value(expected.unwrap_or(place), format!("the users of {other}"))
                 .help(format!("{result} {advice}"))
                 .key(own.key.unwrap_or("sasl.jaas.config"))
                 .key(key.unwrap_or("sasl.jaas.config"))
         }
     };
     Some(finding.effect(effect, None).node(call.node).node(server.node).harm(call.refused_by(server.node)))
+}
+
+/// The value of an `option` in a login, if it comes from another file, such as `.env`.
+fn password_elsewhere<'t>(login: Slice<'t>, option: &str) -> Option<Slice<'t>> {
+    let start = login.as_str().find(&format!("{option}\""))? + option.len() + 1;
+    let (value, _) = login.range(start..login.as_str().len()).split_once(b'"')?;
+    (value.span().file != login.span().file).then_some(value)
 }
 
 /// A module that only lists the users of others.

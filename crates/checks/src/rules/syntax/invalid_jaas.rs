@@ -113,8 +113,20 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
             )
             .key("sasl.jaas.config")
     });
-    let mistakes = jaas_section::mistakes(text).into_iter().filter(|mistake| !ends_piece(text, &mistake.at));
-    mistakes.map(finding).chain(without_name).chain(comment).collect()
+    let mut mistakes = jaas_section::mistakes(text);
+    mistakes.retain(|mistake| !ends_piece(text, &mistake.at));
+    if by_name::is_source(source.name()) {
+        mistakes.retain(|mistake| is_in_string(text, mistake));
+    }
+    mistakes.into_iter().map(finding).chain(without_name).chain(comment).collect()
+}
+
+/// Whether the section of a mistake is inside a string literal. Outside of one, `throws LoginException {` only looks like a section.
+fn is_in_string(code: &str, mistake: &jaas_section::Mistake) -> bool {
+    let before_mistake = code.get(..mistake.at.start).unwrap_or_default();
+    let (before, _) = before_mistake.rsplit_once(&mistake.section).unwrap_or_default();
+    let before = before.replace("\\\"", "").replace("'\"'", "");
+    ["\"", "'''", "`"].iter().any(|quote| before.matches(quote).count() % 2 == 1)
 }
 
 /// With blanks in their place. Java skips them, so they hide no mistake.

@@ -6,6 +6,7 @@ use super::known_keys::{is_known, refuses, scopes};
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
 use knowledge::kafka::catalog::Type;
+use knowledge::kafka::placeholder;
 use model::{Document, DocumentKind};
 use reading::properties::Property;
 
@@ -77,6 +78,7 @@ fn stray(document: &Document, property: &Property, out: &mut Sink) {
     if !alone
         || is_known(document.kind, key)
         || is_variable(key)
+        || placeholder::unknown(&property.key).slice().is_all_hole()
         || key.is_empty() && property.line.is_empty()
     {
         return;

@@ -9,6 +9,7 @@ mod container_ids;
 mod entries;
 mod findings;
 mod letters;
+mod likelihood;
 mod protocols;
 mod ruled_out;
 mod signs;

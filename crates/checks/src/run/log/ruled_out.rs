@@ -4,6 +4,7 @@
 
 use super::KnownLine;
 use super::entries::{split_name, without_colours};
+use super::likelihood::{self, Side};
 use crate::base::diagnostic::Code;
 use crate::base::report::{Cluster, FoundingCheck, Report, Status};
 use reading::source::path;
@@ -17,7 +18,7 @@ const OTHER_SETTINGS: &str = "Your files rule out the usual causes of this error
 
 /// The causes of a log line for which the files have no finding, but which may still apply.
 pub struct OpenCauses {
-    /// The rules that describe them.
+    /// The rules that describe them, the likeliest first.
     pub rules: Vec<Code>,
     /// What probably happened outside the files, if the files rule out the usual cause.
     pub outside_files: Option<String>,
@@ -27,9 +28,15 @@ pub struct OpenCauses {
 pub fn open_causes(log: &str, line: &KnownLine, report: &Report) -> OpenCauses {
     let text = log.lines().nth(line.number).unwrap_or_default();
     let has_proof = report.unread.is_empty() && is_about_these_nodes(text, report);
-    let unconfirmed = line.rules.iter().filter(|rule| !line.confirmed.contains(rule));
+    let mut unconfirmed = likelihood::rank(line.rules.clone(), text);
+    unconfirmed.retain(|rule| !line.confirmed.contains(rule));
+    if let Some(advice) =
+        unreachable_controller(text, report).filter(|_| has_proof && line.confirmed.is_empty())
+    {
+        return OpenCauses { rules: Vec::new(), outside_files: Some(advice) };
+    }
     let (ruled_out, mut rules): (Vec<Code>, Vec<_>) =
-        unconfirmed.partition(|rule| has_proof && is_ruled_out(**rule, report));
+        unconfirmed.into_iter().partition(|rule| has_proof && is_ruled_out(*rule, report));
 
     let outside_files = if ruled_out.is_empty() || !line.confirmed.is_empty() {
         None
@@ -44,6 +51,33 @@ pub fn open_causes(log: &str, line: &KnownLine, report: &Report) -> OpenCauses {
         rules.is_empty().then(|| OTHER_SETTINGS.to_owned())
     };
     OpenCauses { rules, outside_files }
+}
+
+/// What to check if a node cannot connect to a controller, although the files have that controller at that address and its port is open.
+fn unreachable_controller(text: &str, report: &Report) -> Option<String> {
+    let (id, rest) = text.split_once("Connection to node ")?.1.split_once(" (")?;
+    let (host, port) = rest.split_once(')')?.0.rsplit_once(':')?;
+    let cluster = only_cluster(report).filter(|_| Side::of(text) == Some(Side::Quorum))?;
+    let node = cluster.nodes.iter().find(|node| node.id.is_some() && node.id == id.parse().ok())?;
+
+    // Java prints an address as `name/ip`. If the files do not have it, the node runs with other settings.
+    let voters = node.voters.as_ref()?;
+    let is_in_files = host.split('/').any(|host| voters.contains(&format!("{id}@{host}:{port}")));
+    let holds =
+        |check| cluster.answers.iter().any(|answer| answer.check == check && answer.status == Status::Holds);
+    (is_in_files && holds(FoundingCheck::Voters) && holds(FoundingCheck::ControllerPort)).then(|| {
+        format!(
+            "Your files have the right address for node {id}, which is {}, and nothing in them closes its port. Check that this \
+             node is running, and that no firewall blocks port {port}.",
+            node.name
+        )
+    })
+}
+
+/// Nodes that kraftlint takes for separate clusters may still reach each other, and nothing has compared those.
+fn only_cluster(report: &Report) -> Option<&Cluster> {
+    let mut clusters = report.clusters.iter().filter(|cluster| !cluster.nodes.is_empty());
+    clusters.next().filter(|_| clusters.next().is_none())
 }
 
 fn stale_disk(text: &str, report: &Report) -> String {
@@ -99,9 +133,7 @@ fn is_ruled_out(rule: Code, report: &Report) -> bool {
     if rule.meta().breaks.is_empty() || report.diagnostics.iter().any(|finding| finding.code == rule) {
         return false;
     }
-    // Nodes that kraftlint takes for separate clusters may still reach each other, and nothing has compared those.
-    let clusters = Vec::from_iter(report.clusters.iter().filter(|cluster| !cluster.nodes.is_empty()));
-    let [cluster] = clusters.as_slice() else { return false };
+    let Some(cluster) = only_cluster(report) else { return false };
     rule.meta().breaks.iter().all(|check| is_proven(*check, cluster))
 }
 

@@ -24,9 +24,27 @@ pub(super) fn weigh(commands: Vec<Start>, parts: &Parts, stack_of: &HashMap<File
     let for_all_nodes = commands.iter().filter(|start| is_for_all_nodes(start, parts));
     let shared: HashSet<Span> =
         for_all_nodes.flat_map(|start| &start.variables).map(|(name, _)| name.span()).collect();
-    let commands = Vec::from_iter(commands.into_iter().map(|start| for_its_services(start, parts, &shared)));
+    let mut commands =
+        Vec::from_iter(commands.into_iter().map(|start| for_its_services(start, parts, &shared)));
+    drop_bases_in_prose(&mut commands);
     let evidence = Evidence::new(&commands, parts, stack_of);
     commands.into_iter().filter_map(|start| evidence.weigh(start)).collect()
+}
+
+/// A sentence or a comment with `docker compose up` does not show that a base runs alone, if the scripts always add an overlay to it.
+fn drop_bases_in_prose(commands: &mut Vec<Start>) {
+    let mut always_has_overlay = HashMap::default();
+    for start in
+        commands.iter().filter(|start| start.basis == Basis::Command && start.creates != Creates::Nothing)
+    {
+        if let [base, overlays @ ..] = start.files.as_slice() {
+            *always_has_overlay.entry(*base).or_insert(true) &= !overlays.is_empty();
+        }
+    }
+    commands.retain(|start| match start.files.as_slice() {
+        [base] => !start.is_in_prose || always_has_overlay.get(base) != Some(&true),
+        _ => true,
+    });
 }
 
 /// Whether the command names no service of its files, or each of their nodes.

@@ -155,7 +155,7 @@ impl<'r, 'f> Resolver<'r, 'f> {
         start.basis = if is_unseen && command.files.len() < 2 { Basis::Mentioned } else { command.basis };
         (start.is_stack, start.is_remote) = (command.is_stack, command.is_remote);
         start.hosts.clone_from(&command.hosts);
-        start.is_in_test = command.is_in_test;
+        (start.is_in_test, start.is_in_prose) = (command.is_in_test, command.is_in_prose);
         start.skips_dotenv = self.skips_dotenv(command, &start);
         start.variables = self.variables(command, &start);
         start.profiles.clone_from(&command.profiles);

@@ -211,9 +211,29 @@ fn absent(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>, giv
     finding
 }
 
+/// The mechanism for which the listener has a JAAS configuration in the settings, if there is exactly one.
+fn only_mechanism_with_login(channel: &Channel<'_>) -> Option<&'static str> {
+    let has_login = |mechanism: &&str| {
+        channel
+            .node
+            .settings
+            .get(&channel.own_key(&format!("{}.{LOGIN}", mechanism.to_lowercase())))
+            .is_some()
+    };
+    let mut found = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"].into_iter().filter(has_login);
+    found.next().filter(|_| found.next().is_none())
+}
+
 /// The lines for the `missing` logins, as far as they only need a user and a password.
 fn advice(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>) -> Advice {
     let node = channel.node;
+    if let Some(mechanism) =
+        only_mechanism_with_login(channel).filter(|_| first.by.is_none() && missing.len() == 1)
+    {
+        return Assignments::one(node, first.key, mechanism)
+            .advice_after(format!("The listener only has one for {mechanism}. To use that, on every node,"));
+    }
+
     let key = |wanted: &Wanted<'_>| channel.own_key(&format!("{}.{LOGIN}", wanted.mechanism.to_lowercase()));
     let login = |wanted: &Wanted<'_>| {
         let module = match wanted.mechanism {
