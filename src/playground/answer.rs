@@ -3,36 +3,50 @@
 use serde_json::{Value, json};
 
 use super::controls::{Buttons, advice, place};
-use super::{File, options};
+use super::{File, logs, options};
 use crate::failure::Failure;
 use crate::input::Input;
-use crate::output::html::{Controls as _, Page, prose, written};
+use crate::output::html::{Page, prose, written};
 use crate::output::xml::text;
-use crate::output::{self, Options, count, plain};
-use engine::diagnostic::Severity;
+use crate::output::{self, Format, Options, count, plain};
 use engine::nested;
 use engine::report::Report;
-use engine::rules::log::{faults_in, findings_behind};
 
 pub(super) fn of(input: &Input, files: &[File]) -> Value {
     let (report, _) = input.lint();
     let buttons = Buttons::new(&report.sources);
     let page = Page::new(&report, &buttons);
+    let logs = logs::explain(input, &report, files);
 
     let mut html = String::new();
     html.extend(input.notes.iter().map(|note| advice(&format!("<p class=\"note\">{}</p>", prose(note)))));
     html += &options::notes(&report);
-    html += &logs(input, &report, files, &buttons);
+    html.extend(logs.iter().map(|log| log.html(&report, &buttons)));
     html += &unused(input, &report, files);
     // Without a node, the hints say why, so they must not be folded.
     html += &written(|out| if report.nothing_found() { page.only_findings(out) } else { page.clusters(out) });
 
     let summary = match report.nothing_found() {
-        true => "No Kafka configuration found that could be checked".to_owned(),
+        true if logs.is_empty() => "No Kafka configuration found that could be checked".to_owned(),
+        true => "Checked only the log. Add your Kafka configuration to check it too".to_owned(),
         false => page.summary(),
     };
     let has_fixes = report.diagnostics.iter().any(|finding| !finding.fixes.is_empty());
     answer(&summary, &html, &marks(&report), files, has_fixes)
+}
+
+/// The report for a forum, followed by the explanations of the logs. If there are only logs, the empty report is left out.
+pub(super) fn markdown(input: &Input, files: &[File]) -> String {
+    let (report, _) = input.lint();
+    let logs = logs::explain(input, &report, files);
+    let has_only_logs = !logs.is_empty() && report.nothing_found() && report.diagnostics.is_empty();
+
+    let mut markdown = match has_only_logs {
+        true => "### kraftlint\n".to_owned(),
+        false => written(|out| output::write(&report, Format::Markdown, &Options::default(), out)),
+    };
+    markdown.extend(logs.iter().map(logs::Explanation::markdown));
+    markdown
 }
 
 pub(super) fn failed(failure: &Failure, files: &[File]) -> Value {
@@ -60,46 +74,6 @@ fn marks(report: &Report) -> Vec<Value> {
         }
     }
     marks
-}
-
-/// A log inside a text is folded, so that it does not push the findings out of sight.
-fn logs(input: &Input, report: &Report, files: &[File], buttons: &Buttons<'_>) -> String {
-    let mut html = String::new();
-    for file in files.iter().filter(|file| file.is_log()) {
-        let log = output::log::decode(file.bytes.clone());
-        html += &format!("<h2>{}</h2>{}", text(&file.name), explained(&log, report, buttons));
-    }
-
-    let open =
-        if report.count(Severity::Error) + report.count(Severity::Warning) == 0 { " open" } else { "" };
-    for (log, _) in input.texts.faulty_logs(report) {
-        let (place, answer) = (text(&log.place), explained(&log.text, report, buttons));
-        html += &format!("<details{open}><summary>What the log in {place} says</summary>{answer}</details>");
-    }
-    html
-}
-
-/// The text of `kraftlint explain LOG`, in which the places lead to the files.
-fn explained(log: &str, report: &Report, buttons: &Buttons<'_>) -> String {
-    if log.trim().is_empty() {
-        return String::new();
-    }
-
-    let faults = faults_in(log, report);
-    let unwrapped = Options { width: usize::from(u16::MAX), ..Options::default() };
-    let lines = output::log::text(log, faults.as_deref(), report, &unwrapped);
-    let mut html = String::new();
-    for line in String::from_utf8_lossy(&lines).lines().filter(|line| !line.is_empty()) {
-        html += &format!("<p>{}</p>", prose(line.trim()));
-    }
-
-    for finding in faults.iter().flatten().flat_map(|line| findings_behind(log, line, report)) {
-        let span = finding.primary.span;
-        let (line, column) = report.sources.file(span.file).position(span.start);
-        let name = text(&format!("{}:{line}:{column}", report.sources.name(span.file)));
-        html = html.replace(&format!("<p>{name}:"), &format!("<p>{}:", buttons.place(name.clone(), span)));
-    }
-    format!("<article class=\"log\">{}</article>", advice(&html))
 }
 
 /// People expect the files that they add to count. In a repository most do not, so a long list is folded.

@@ -6,6 +6,8 @@
 mod answer;
 mod controls;
 mod fix;
+mod logs;
+mod names;
 mod options;
 mod pages;
 
@@ -13,7 +15,7 @@ use serde_json::json;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 use crate::failure::Failure;
-use crate::input::pasted::{self, unnamed};
+use crate::input::pasted;
 use crate::input::{Input, Overrides, open};
 use crate::output::html::written;
 use crate::output::{self, Format, Options};
@@ -29,6 +31,8 @@ struct File {
     /// Empty for pasted text, until it gets one.
     name: String,
     bytes: Vec<u8>,
+    /// The name that pasted text got in the previous check.
+    guess: Option<String>,
 }
 
 impl File {
@@ -56,8 +60,8 @@ impl Folder {
         Folder { files: Vec::new(), release }
     }
 
-    pub fn add(&mut self, name: String, bytes: Vec<u8>) {
-        self.files.push(File { name, bytes });
+    pub fn add(&mut self, name: String, bytes: Vec<u8>, guess: Option<String>) {
+        self.files.push(File { name, bytes, guess });
     }
 
     pub fn check(mut self) -> String {
@@ -77,9 +81,7 @@ impl Folder {
     /// The report for a forum.
     pub fn markdown(mut self) -> String {
         match self.open() {
-            Ok(input) => {
-                written(|out| output::write(&input.lint().0, Format::Markdown, &Options::default(), out))
-            }
+            Ok(input) => answer::markdown(&input, &self.files),
             Err(failure) => failure.0,
         }
     }
@@ -113,10 +115,7 @@ impl Folder {
 
     /// Returns true if the new names may matter.
     fn name_all(&mut self) -> bool {
-        let (mut names, texts): (Vec<_>, Vec<_>) =
-            self.files.iter().map(|file| (file.name.clone(), file.bytes.as_slice())).unzip();
-        unnamed::name_all(&mut names, &texts);
-
+        let names = names::of(&self.files);
         let mut has_guess = false;
         for (file, name) in self.files.iter_mut().zip(names).filter(|(file, _)| file.name.is_empty()) {
             file.name = name;

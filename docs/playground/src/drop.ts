@@ -1,6 +1,6 @@
 // Files and folders from the user's disk. Nothing is read until all of it is known to be within the limits.
 
-import { type SourceFile, requireWithinLimits, sizeOf } from "./files";
+import { type SourceFile, requireWithinLimits } from "./files";
 
 export type Listed = [name: string, file: File];
 
@@ -47,10 +47,10 @@ async function list(entry: FileSystemFileEntry): Promise<Listed> {
   return [name, await named(name, new Promise<File>(entry.file.bind(entry)))];
 }
 
-export async function read(listed: Listed[], present: readonly SourceFile[]): Promise<SourceFile[]> {
+export async function read(listed: Listed[]): Promise<SourceFile[]> {
   if (listed.length === 0) throw new Error("That folder has no files to check.");
-  const size = listed.reduce((sum, [, file]) => sum + file.size, sizeOf(present));
-  requireWithinLimits(present.length + listed.length, size);
+  const size = listed.reduce((sum, [, file]) => sum + file.size, 0);
+  requireWithinLimits(listed.length, size);
 
   listed.sort(([one], [other]) => one.localeCompare(other));
   return Promise.all(

@@ -27,6 +27,7 @@ export class Editor {
     keymap.of([...defaultKeymap, ...lintKeymap]),
     placeholder("Paste whatever you have: files, a tutorial, a terminal session or a Kafka log. Or drop a folder."),
     EditorView.lineWrapping,
+    EditorView.clipboardInputFilter.of(withoutJoiningLines),
     EditorView.contentAttributes.of({ "aria-label": "Text of the file" }),
   ];
   private readonly view: EditorView;
@@ -64,6 +65,14 @@ export class Editor {
     return (state.sliceDoc(0, from) + state.sliceDoc(to)).trim() === "";
   }
 
+  /** True if the selection covers a whole line, apart from its indentation, or a line break. */
+  get hasSelectedLine(): boolean {
+    const { state } = this.view;
+    const { from, to, empty } = state.selection.main;
+    const selected = state.sliceDoc(from, to);
+    return !empty && (selected.includes("\n") || selected.includes(state.doc.lineAt(from).text.trim()));
+  }
+
   focus(): void {
     this.view.focus();
   }
@@ -78,6 +87,12 @@ export class Editor {
     const before = Array.from(line.text.slice(0, 2 * column)).slice(0, column - 1);
     return line.from + before.join("").length;
   }
+}
+
+/** Lines that are pasted at the end of the text start on a new line, unless the last line still lacks its value. */
+function withoutJoiningLines(pasted: string, { doc, selection }: EditorState): string {
+  const isAfterValue = selection.main.from === doc.length && /[^\s=:]$/.test(doc.line(doc.lines).text);
+  return isAfterValue && /^.+[\r\n]+./.test(pasted) ? `\n${pasted}` : pasted;
 }
 
 function firstDifference(one: string, other: string): number {

@@ -7,6 +7,10 @@ export interface SourceFile {
   readonly name: string;
   readonly original: Uint8Array;
   readonly edited?: Text;
+  /** Stays true when the file is edited. */
+  readonly isFromExample?: boolean;
+  /** The name that the engine chose in the last check. The engine keeps it as long as it fits the text. */
+  guess?: string;
 }
 
 const MOST_FILES = 2000;
@@ -26,6 +30,11 @@ export function sizeOf(files: readonly SourceFile[]): number {
 
 export function fromText(name: string, text: string): SourceFile {
   return { name, original: new TextEncoder().encode(text) };
+}
+
+/** Empty if the file has no name, and the engine has not chosen one. */
+export function nameOf(file: SourceFile): string {
+  return file.name || (file.guess ?? "");
 }
 
 export function textOf({ original, edited }: SourceFile): Text {
@@ -58,6 +67,13 @@ function decode(bytes: Uint8Array): string {
 /** Is there a file or folder of that name, or a file in place of one of its folders? */
 export function isTaken(name: string, files: readonly SourceFile[]): boolean {
   return files.some((file) => `${file.name}/`.startsWith(`${name}/`) || name.startsWith(`${file.name}/`));
+}
+
+/** Returns the files in `present` that share a top-level file or folder name with one in `added`. */
+export function namesakes(added: readonly SourceFile[], present: readonly SourceFile[]): SourceFile[] {
+  const top = ({ name }: SourceFile) => name.split("/", 1)[0];
+  const tops = new Set(added.map(top));
+  return present.filter((file) => file.name && tops.has(top(file)));
 }
 
 export function validName(typed: string, others: readonly SourceFile[]): string {

@@ -1,11 +1,12 @@
 // What each control does.
 
+import { addFiles } from "./add";
 import { type Listed, chosen, dropped, read } from "./drop";
 import { ask } from "./engine";
-import { fromText, requireWithinLimits, textOf } from "./files";
+import { fromText, textOf } from "./files";
 import type { Example, Place } from "./protocol";
 import { copy, download } from "./save";
-import { check, editor, input, jump, namedFiles, openFirstFinding, showFix, workspace } from "./session";
+import { check, checked, editor, input, jump, showFix, workspace } from "./session";
 import { button, field, menu, part, showDialog, tell } from "./view";
 import { EMPTY } from "./workspace";
 
@@ -15,6 +16,8 @@ const SETTING = /^(#|- |[\w.-]+ ?=|(KAFKA_\w+|[a-z_]+):)/;
 const ERROR_NAME = /Exception|Error\b|^(?!KAFKA_)[A-Z]+(_[A-Z]+){2,}$/;
 /** Three words that are not a list: a log line, a command or a question. */
 const SEVERAL_WORDS = /[^,\s]\s+\S*[^,\s]\s+\S/;
+/** An exception, or the level of a log line that reports a problem. */
+const LOG_LINE = /Exception|\b(WARN|ERROR|FATAL)\b/;
 
 /** Handles an event before the editor sees it, and tells the user if that fails. */
 function on<Type extends keyof HTMLElementEventMap>(
@@ -31,17 +34,23 @@ function isIn(event: Event, selector: string): boolean {
 }
 
 async function addFromDisk(listed: Listed[]): Promise<void> {
-  const folder = workspace.add(await read(listed, workspace.ownFiles));
-  if (folder) tell(`That name was taken, so the new files are in ${folder}. Both are checked together.`);
-  else if (listed.some(([name]) => name.includes("/")))
-    tell("Browsers may skip symbolic links. If the folder has any, add those files yourself.");
-  await openFirstFinding();
+  await addFiles(await read(listed), workspace.ownFiles);
 }
 
-/** People click into the editor before they paste their own files. Only a value or a setting is meant as an edit. */
+async function addPasted(text: string): Promise<void> {
+  // A log may be about an example that the user chose from the menu. The page itself opens the first example.
+  const mayBeAboutExample = menu("example").selectedIndex > 1 && LOG_LINE.test(text);
+  await addFiles([fromText("", text)], mayBeAboutExample ? workspace.now.files : workspace.ownFiles);
+}
+
+/**
+ * People click into the editor before they paste their own files. Only a value, a setting, or a paste over some lines
+ * is meant as an edit.
+ */
 function replacesExample(pasted: DataTransfer): boolean {
   if (!workspace.now.example) return false;
   if (editor.isAllSelected || pasted.files.length > 0) return true;
+  if (editor.hasSelectedLine) return false;
 
   const text = pasted.getData("text/plain").trim();
   if (/[\r\n]/.test(text)) return true;
@@ -49,7 +58,7 @@ function replacesExample(pasted: DataTransfer): boolean {
 }
 
 function showExample({ title, files }: Example): void {
-  const sources = files.map(([name, text]) => fromText(name, text));
+  const sources = files.map(([name, text]) => ({ ...fromText(name, text), isFromExample: true }));
   workspace.replace(sources, sources.length - 1, title);
 }
 
@@ -72,7 +81,6 @@ on(button("undo"), "click", () => workspace.undo());
 on(button("redo"), "click", () => workspace.redo());
 on(button("remove"), "click", () => workspace.remove());
 on(button("copy"), "click", () => copy(textOf(workspace.file).toString(), "the file"));
-on(button("download"), "click", () => download(namedFiles()));
 on(button("markdown"), "click", async () => copy(await ask("markdown", input()), "the report"));
 on(button("fix-all"), "click", () => showFix(""));
 on(part("tabs"), "change", ({ target }) => workspace.open(Number((target as HTMLInputElement).value)));
@@ -80,6 +88,13 @@ on(field("name"), "change", () => {
   const typed = field("name").value;
   field("name").value = workspace.file.name;
   workspace.rename(typed);
+});
+
+on(button("download"), "click", async () => {
+  // The check gives pasted files their names.
+  if (part("answer").ariaBusy === "true") tell("The download starts once kraftlint has checked the files.");
+  await checked();
+  download(workspace.now.files);
 });
 
 on(button("clear"), "click", () => {
@@ -128,9 +143,8 @@ on(page, "paste", async (event) => {
   event.preventDefault();
   event.stopPropagation();
   const text = data.getData("text/plain");
-  requireWithinLimits(1, text.length);
   if (data.files.length > 0) await addFromDisk(await dropped(data));
-  else if (text) workspace.add([fromText("", text)]);
+  else if (text) await addPasted(text);
 });
 
 on(page, "keydown", (event) => {

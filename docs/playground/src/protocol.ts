@@ -1,7 +1,7 @@
 // What the page and the worker say to each other. The answers are written in `src/playground` of the program.
 
 export interface Input {
-  files: { name: string; bytes: Uint8Array }[];
+  files: { name: string; bytes: Uint8Array; guess: string | undefined }[];
   release: string | undefined;
 }
 

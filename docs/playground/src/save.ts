@@ -1,7 +1,7 @@
 // Gives the user what is on the page.
 
 import { zipSync } from "fflate";
-import { type SourceFile, bytesOf } from "./files";
+import { type SourceFile, bytesOf, isTaken, nameOf } from "./files";
 import { tell } from "./view";
 
 export async function copy(text: string, what: string): Promise<void> {
@@ -13,13 +13,28 @@ export async function copy(text: string, what: string): Promise<void> {
   tell(`Copied ${what}.`);
 }
 
-/** Several files come as an archive, which keeps their folders. */
-export function download(all: readonly SourceFile[]): void {
-  const files = all.filter(({ name }) => name).map((file) => [file.name, bytesOf(file)] as const);
-  if (!files[0]) throw new Error("There is no file to download.");
-  const [name, bytes] = files.length === 1 ? files[0] : ["kafka-files.zip", zipSync(Object.fromEntries(files))];
+export function download(files: readonly SourceFile[]): void {
+  const contents = contentsByName(files);
+  const [first] = contents;
+  if (!first) throw new Error("There is no file to download.");
+  // An archive keeps folders, and also the dot of `.env`, which browsers remove from the name of a download.
+  const needsArchive = contents.size > 1 || /(^|\/)\.[^/]*$/.test(first[0]);
+  const [name, bytes] = needsArchive ? ["kafka-files.zip", zipSync(Object.fromEntries(contents))] : first;
 
   const href = URL.createObjectURL(new Blob([bytes.slice()], { type: "application/octet-stream" }));
   Object.assign(document.createElement("a"), { href, download: name.split("/").at(-1) }).click();
   URL.revokeObjectURL(href);
+}
+
+/** A text without a name, such as one that only has comments, gets a numbered name. Empty new tabs are left out. */
+function contentsByName(files: readonly SourceFile[]): Map<string, Uint8Array> {
+  const contents = new Map<string, Uint8Array>();
+  for (const file of files) {
+    const bytes = bytesOf(file);
+    if (!nameOf(file) && bytes.length === 0) continue;
+    let number = 1;
+    while (contents.has(`text-${number}.txt`) || isTaken(`text-${number}.txt`, files)) number++;
+    contents.set(nameOf(file) || `text-${number}.txt`, bytes);
+  }
+  return contents;
 }

@@ -2,7 +2,7 @@
 
 import { Editor } from "./editor";
 import { ask } from "./engine";
-import { type SourceFile, bytesOf, requireWithinLimits, sizeOf, textOf } from "./files";
+import { type SourceFile, bytesOf, nameOf, requireWithinLimits, sizeOf, textOf } from "./files";
 import type { Answer, Input, Place } from "./protocol";
 import { button, dialog, field, menu, part, showAnswer, showDialog, showTabs, tell } from "./view";
 import { Workspace } from "./workspace";
@@ -31,14 +31,9 @@ function update(): void {
   shown = workspace.now;
 }
 
-/** Pasted files have the names that the engine gave them. */
-export function namedFiles(): SourceFile[] {
-  return workspace.now.files.map((file, index) => ({ ...file, name: file.name || (answer.names[index] ?? "") }));
-}
-
 function showMarks(): void {
   const { files, open } = workspace.now;
-  const names = namedFiles().map(({ name }) => name);
+  const names = files.map(nameOf);
   showTabs(names, open, answer.marks);
   if (files === answered) editor.mark(names[open] ?? "", answer.marks);
 }
@@ -47,7 +42,7 @@ export function input(): Input {
   const { files } = workspace.now;
   requireWithinLimits(files.length, sizeOf(files));
   return {
-    files: files.map((file) => ({ name: file.name, bytes: bytesOf(file) })),
+    files: files.map((file) => ({ name: file.name, bytes: bytesOf(file), guess: file.guess })),
     release: menu("release").value || undefined,
   };
 }
@@ -73,6 +68,7 @@ async function checkNow(turn: number): Promise<void> {
 
   if (String(result.names) !== String(answer.names)) part("output").scrollTop = 0;
   [answer, answered] = [result, workspace.now.files];
+  for (const [index, file] of answered.entries()) file.guess = answer.names[index] ?? file.guess;
   showAnswer(answer.summary, answer.html);
   showMarks();
   button("fix-all").hidden = !answer.hasFixes;
@@ -80,10 +76,17 @@ async function checkNow(turn: number): Promise<void> {
   part("answer").ariaBusy = "false";
 }
 
+/** Waits until the last change is checked, including changes that come in the meantime. */
+export async function checked(): Promise<void> {
+  const turn = latest;
+  await checks;
+  if (turn !== latest) await checked();
+}
+
 /** Waits for the answer, and does nothing if the user has moved on by then. */
 export async function openFirstFinding(): Promise<void> {
   const { now } = workspace;
-  await checks;
+  await checked();
   const mark = answer.marks.find(({ severity }) => severity === "error") ?? answer.marks[0];
   const index = mark ? answer.names.indexOf(mark.place.file) : -1;
   if (now === workspace.now && index > now.open) workspace.open(index);
@@ -102,7 +105,7 @@ export async function showFix(fingerprints: string): Promise<void> {
   const { html, changes } = await ask("fix", input(), fingerprints);
   const fixed = files.map((file, index) => {
     const change = changes.find((one) => one.index === index);
-    return change ? { name: file.name, original: Uint8Array.from(change.bytes) } : file;
+    return change ? { ...file, original: Uint8Array.from(change.bytes), edited: undefined } : file;
   });
 
   button("apply").textContent = fingerprints ? "Apply the fix" : "Apply these fixes";

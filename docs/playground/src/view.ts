@@ -49,6 +49,23 @@ export function showTabs(names: string[], open: number, marks: Mark[]): void {
   });
 }
 
+export function focusOpenTab(): void {
+  part("tabs").querySelector<HTMLElement>(":checked")?.focus();
+}
+
+/** Resolves to the value of the button that the user chooses, or to "" if they cancel. */
+export function askToReplace(question: string): Promise<string> {
+  const box = dialog("replace");
+  part("replace-text").textContent = question;
+  box.showModal();
+  return new Promise((resolve) => {
+    box.oncancel = () => resolve("");
+    box.onclick = ({ target }) => {
+      if (target instanceof HTMLButtonElement) resolve(target.value);
+    };
+  });
+}
+
 export function showDialog(id: string, html: string): void {
   const text = part(`${id}-text`);
   text.innerHTML = html;

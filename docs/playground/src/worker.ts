@@ -3,7 +3,7 @@ import type { Answer, Choices, Fix, Input, Questions, Request } from "./protocol
 
 function open({ files, release }: Input): Folder {
   const folder = new Folder(release);
-  for (const { name, bytes } of files) folder.add(name, bytes);
+  for (const { name, bytes, guess } of files) folder.add(name, bytes, guess);
   return folder;
 }
 

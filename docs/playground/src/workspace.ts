@@ -1,7 +1,7 @@
 // The files, with one history for typing, fixes and all other changes.
 
 import type { Text } from "@codemirror/state";
-import { type SourceFile, fromText, isTaken, validName } from "./files";
+import { type SourceFile, fromText, isTaken, nameOf, validName } from "./files";
 
 interface Snapshot {
   readonly files: readonly SourceFile[];
@@ -60,7 +60,7 @@ export class Workspace {
   }
 
   /** The files of several hosts often have one name. They then get a new folder, which is returned. */
-  add(added: SourceFile[], present: readonly SourceFile[] = this.ownFiles): string {
+  add(added: SourceFile[], present: readonly SourceFile[]): string {
     const tops = new Set(added.flatMap(({ name }) => (name ? name.split("/", 1) : [])));
     let folder = "";
     for (let n = 2; [...tops].some((top) => isTaken(folder + top, present)); n++) folder = `added-${n}/`;
@@ -72,7 +72,11 @@ export class Workspace {
 
   rename(typed: string): void {
     const { files, open } = this.now;
-    this.replace(files.with(open, { ...this.file, name: validName(typed, files.toSpliced(open, 1)) }), open);
+    const renamed = { ...this.file, name: validName(typed, files.toSpliced(open, 1)) };
+    // The names in the file's old folder are guessed again, so that a pasted `.env` follows its compose file.
+    const folder = /.*\//.exec(nameOf(this.file))?.[0];
+    const released = files.map((file) => (folder && file.guess?.startsWith(folder) ? { ...file, guess: "" } : file));
+    this.replace(released.with(open, renamed), open);
   }
 
   remove(): void {

@@ -306,6 +306,7 @@ scenario("a dropped folder leaves out .git and node_modules", async () => {
   deepEqual(await tabs(), ["shop/a/compose.yml", "shop/b/compose.yml"]);
   await notice(/symbolic links/);
   await page.setInputFiles("#folder", join(temporary, "shop"));
+  await click("Keep both");
   await notice(/added-2/);
   equal((await tabs()).length, 4);
 });
@@ -377,4 +378,210 @@ scenario("neither the page nor its worker can send anything, even to its own ser
   const request = `fetch("${address}").then(() => true)`;
   await rejects(page.evaluate(request), /Failed to fetch/);
   await rejects(async () => page.workers()[0]?.evaluate(request), /Failed to fetch/);
+});
+
+async function copiedReport(): Promise<string> {
+  await click("Copy as Markdown");
+  await notice(/Copied the report/);
+  return clipboard();
+}
+
+scenario("the copied report has the explanation of a log, without its secrets", async () => {
+  await paste(page, "[2025-01-01 00:00:00,000] ERROR INCONSISTENT_CLUSTER_ID in ```FETCH``` password=hunter2");
+  await answer(page);
+  match(await text("#summary"), /Checked only the log/);
+  const report = await copiedReport();
+  match(report, /^````text\n.*INCONSISTENT_CLUSTER_ID.*causes.*KL\d+.*\n````$/ms);
+  doesNotMatch(report, /hunter2|no findings|Checked 0 files/);
+
+  await paste(page, terminal([1, 2, 2]));
+  await answer(page);
+  match(await copiedReport(), /^### kraftlint: 1 error.*INCONSISTENT_CLUSTER_ID.*DUPLICATE_BROKER_REGISTRATION/s);
+});
+
+scenario("a large message is explained as on the command line", async () => {
+  const line =
+    "org.apache.kafka.common.errors.RecordTooLargeException: The request included a message larger than the max " +
+    "message size the server will accept.";
+  await page.selectOption("#example", "Message sizes");
+  await answer(page);
+  const files = Object.entries(unzipSync((await downloaded())[1]));
+  const cwd = folder("sizes", Object.fromEntries(files.map(([name, bytes]) => [name, Buffer.from(bytes)])));
+  const { stdout } = spawnSync(process.env.KRAFTLINT ?? "kraftlint", ["explain", line], { cwd, encoding: "utf8" });
+  match(stdout, /Size limits in your files/);
+
+  await paste(page, line);
+  await click("Keep both");
+  await answer(page);
+  const words = (explanation: string) => explanation.replaceAll("`", "").trim().split(/\s+/);
+  deepEqual(words(await text(".log")), words(stdout));
+});
+
+async function editExample(): Promise<void> {
+  await click("host3/compose.yml:10:22");
+  await page.keyboard.type("3");
+  await answer(page);
+}
+
+const HEALTHY = Object.fromEntries([1, 2, 3].map((id) => [`k${id}/server.properties`, server(id, `k${id}`)]));
+
+scenario("the page asks before a folder replaces an edited example", async () => {
+  await editExample();
+  await drop(page, folder("healthy", HEALTHY));
+  await click("Replace");
+  doesNotMatch(await answer(page), /will not form|host2/);
+  await click("Undo");
+  match(await text("#editor"), /KAFKA_NODE_ID: 3/);
+});
+
+scenario("the page asks once whether pasted files replace an edited example", async () => {
+  await editExample();
+  await page.click("h1");
+  await paste(page, server(1, "k1"));
+  await page.keyboard.press("Escape");
+  equal((await tabs()).length, 3);
+
+  for (const [choice, count] of [
+    ["Replace", 2],
+    ["Keep both", 5],
+  ] as const) {
+    await paste(page, server(1, "k1"));
+    await click(choice);
+    await paste(page, server(2, "k2"));
+    await answer(page);
+    equal((await tabs()).length, count, choice);
+    await click("Undo");
+    await click("Undo");
+  }
+});
+
+scenario("a second pasted file is not joined with the first", async () => {
+  await page.click("#editor");
+  for (const id of [1, 2]) await paste(page, server(id, `k${id}`).trim());
+  doesNotMatch(await answer(page), /Found \d+ error/);
+  deepEqual(await tabs(), ["pasted-1.properties", "pasted-2.properties"]);
+
+  await click("Start empty");
+  for (const id of [1, 2]) await paste(page, server(id, `k${id}`).trim());
+  doesNotMatch(await answer(page), /Found \d+ error/);
+  equal(String((await downloaded())[1]), server(1, "k1") + server(2, "k2").trim());
+});
+
+scenario("a paste over selected lines of the example only changes those lines", async () => {
+  const corrected = "      KAFKA_NODE_ID: 3\n      KAFKA_PROCESS_ROLES: broker,controller\n";
+  await click("host3/compose.yml:10:22");
+  for (const key of ["Home", "Home", "Shift+ArrowDown", "Shift+ArrowDown"]) await page.keyboard.press(key);
+  await paste(page, corrected);
+  match(await answer(page), /Found 2 errors/);
+  const files = unzipSync((await downloaded())[1]);
+  equal(new TextDecoder().decode(files["host3/compose.yml"]), host(3).replace("NODE_ID: 2", "NODE_ID: 3"));
+});
+
+const openTab = (name: string) => page.locator("#tabs").getByText(name).click();
+
+scenario("a pasted file keeps its guessed name", async () => {
+  const compose = (id: number) => host(id).replace(/NODE_ID: \d/, "NODE_ID: ${ID}");
+  for (const file of [...[1, 2, 3].map(compose), "ID=1\n", "ID=2\n", "ID=3\n"]) await paste(page, file);
+  match(await answer(page), /✓ node ids.*✓ voters/s);
+
+  for (const [name, file] of Object.entries({ "pasted-1/.env": "ID=1\n", "pasted-2/compose.yml": compose(2) })) {
+    const others = (await tabs()).filter((other) => other !== name);
+    await openTab(name);
+    await click("Remove");
+    await answer(page);
+    deepEqual(await tabs(), others);
+    await paste(page, file);
+    match(await answer(page), /are guesses.*✓ node ids.*✓ voters/s);
+    deepEqual(await tabs(), [...others, name]);
+  }
+
+  await rename("host2/compose.yml");
+  match(await answer(page), /✓ node ids.*✓ voters/s);
+  ok((await tabs()).includes("host2/.env"));
+});
+
+scenario("a guessed name gives way to another kind of text, and to a real name", async () => {
+  await paste(page, host(1));
+  await answer(page);
+  await page.locator(".cm-content").press("ControlOrMeta+a");
+  await paste(page, server(1, "k1"));
+  await answer(page);
+  deepEqual(await tabs(), ["pasted-1.properties"]);
+
+  await add(server(2, "k2"));
+  await rename("pasted-1.properties");
+  await answer(page);
+  deepEqual(await tabs(), ["pasted-2.properties", "pasted-1.properties"]);
+});
+
+const box = (selector: string) => page.locator(selector).boundingBox();
+
+for (const viewport of [{ width: 1280, height: 720 }, PHONE]) {
+  scenario(`a notice neither moves the controls nor covers the editor, at ${viewport.width} px`, async () => {
+    await page.setViewportSize(viewport);
+    for (const rule of ["KL101", "KL240"]) {
+      await page.locator("article", { hasText: rule }).getByText("Show the fix").first().click();
+      await click("Apply the fix");
+      await answer(page);
+    }
+    await notice(/not on your disk/);
+    await page.screenshot({ path: join(TOP, `target/playground/notice-${viewport.width}.png`) });
+    const [message, editor] = [await box("#notice"), await box("#editor")];
+    ok(message && editor && message.y >= 0 && message.y + message.height <= viewport.height);
+    ok(message.x >= editor.x + editor.width || message.y >= editor.y + editor.height);
+
+    const controls = async () => [await box("#undo"), await box("#download"), await box("#add")];
+    const [undo, download, addFile] = await controls();
+    ok(undo && download && addFile && addFile.y >= 0);
+    // Playwright's own click may scroll the page, and would follow a button that moves.
+    for (const errors of [/Found 2 errors/, /Found 3 errors/]) {
+      await page.mouse.click(undo.x + 5, undo.y + 5);
+      match(await answer(page), errors);
+      deepEqual(await controls(), [undo, download, addFile]);
+    }
+
+    for (let count = 0; count < 6; count++) await page.mouse.click(addFile.x + 5, addFile.y + 5);
+    equal((await tabs()).length, 9);
+    deepEqual(await controls(), [undo, download, addFile]);
+  });
+}
+
+for (const [outcome, name] of [
+  ["continue", "pasted-1.properties"],
+  ["abort", "text-1.txt"],
+] as const) {
+  void test(`a download while the engine is loading has the text, as ${name}`, async (t) => {
+    page = await browser.newPage();
+    t.after(() => page.close());
+    const requested = notice(/download starts once/);
+    await page.route(/\.wasm/, (route) => requested.then(() => route[outcome]()));
+    await page.goto(address);
+    await paste(page, server(1, "k1"));
+    deepEqual((await downloaded()).map(String), [name, server(1, "k1")]);
+  });
+}
+
+scenario("the download has a tab with only comments, and keeps the name .env", async () => {
+  await add("# to do\n");
+  await click("Add a file");
+  const files = unzipSync((await downloaded())[1]);
+  deepEqual(Object.keys(files).slice(3), ["text-1.txt"]);
+  equal(new TextDecoder().decode(files["text-1.txt"]), "# to do\n");
+
+  await click("Start empty");
+  await paste(page, "ID=1\n");
+  await rename(".env");
+  const [name, bytes] = await downloaded();
+  equal(name, "kafka-files.zip");
+  deepEqual(Object.keys(unzipSync(bytes)), [".env"]);
+});
+
+scenario("a folder that is opened again can replace its old copy", async () => {
+  match(await open("again", { ...HEALTHY, "k4/server.properties": server(3, "k4") }), /✗ node ids/);
+  await add("# mine\n");
+  rmSync(join(temporary, "again/k4"), { recursive: true });
+  await page.setInputFiles("#folder", join(temporary, "again"));
+  await click("Replace");
+  match(await answer(page), /✓ node ids/);
+  deepEqual(await tabs(), ["new file", ...Object.keys(HEALTHY).map((name) => `again/${name}`)]);
 });

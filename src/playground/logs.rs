@@ -1,0 +1,94 @@
+//! What the logs among the files say: the text of `kraftlint explain LOG`, as HTML and as Markdown.
+
+use super::File;
+use super::controls::{Buttons, advice};
+use crate::input::Input;
+use crate::output::html::{Controls as _, prose};
+use crate::output::xml::text;
+use crate::output::{self, Options, plain};
+use engine::diagnostic::Severity;
+use engine::report::Report;
+use engine::rules::log::{SizeLimits, faults_in, findings_behind};
+use reading::source::Span;
+
+pub(super) struct Explanation {
+    title: String,
+    /// Whether the log is only a part of a text, such as a terminal session.
+    is_inside_text: bool,
+    text: String,
+    /// The places of the findings that the text gives as causes.
+    causes: Vec<Span>,
+}
+
+/// Explains the log files, and then the logs inside other texts.
+pub(super) fn explain(input: &Input, report: &Report, files: &[File]) -> Vec<Explanation> {
+    let mut explanations = Vec::new();
+    for file in files.iter().filter(|file| file.is_log()) {
+        let log = output::log::decode(file.bytes.clone());
+        if !log.trim().is_empty() {
+            explanations.push(Explanation::new(file.name.clone(), &log, input, report));
+        }
+    }
+    for (log, _) in input.texts.faulty_logs(report) {
+        let title = format!("What the log in {} says", log.place);
+        explanations
+            .push(Explanation { is_inside_text: true, ..Explanation::new(title, &log.text, input, report) });
+    }
+    explanations
+}
+
+impl Explanation {
+    fn new(title: String, log: &str, input: &Input, report: &Report) -> Explanation {
+        let faults = faults_in(log, report);
+        let unwrapped = Options { width: usize::from(u16::MAX), ..Options::default() };
+        let limits = || size_limits(input);
+        let text = output::log::text_with_limits(log, faults.as_deref(), report, &limits, &unwrapped);
+        let findings = faults.iter().flatten().flat_map(|line| findings_behind(log, line, report));
+        Explanation {
+            title,
+            is_inside_text: false,
+            text: String::from_utf8_lossy(&text).into_owned(),
+            causes: findings.map(|finding| finding.primary.span).collect(),
+        }
+    }
+
+    /// A log inside a text is folded, so that it does not push errors and warnings out of sight.
+    pub(super) fn html(&self, report: &Report, buttons: &Buttons<'_>) -> String {
+        let (title, article) = (text(&self.title), self.article(report, buttons));
+        if !self.is_inside_text {
+            return format!("<h2>{title}</h2>{article}");
+        }
+        let has_problems = report.count(Severity::Error) + report.count(Severity::Warning) > 0;
+        let open = if has_problems { "" } else { " open" };
+        format!("<details{open}><summary>{title}</summary>{article}</details>")
+    }
+
+    /// The text as paragraphs, in which the places of the causes lead to the files.
+    fn article(&self, report: &Report, buttons: &Buttons<'_>) -> String {
+        let mut html = String::new();
+        for line in self.text.lines().filter(|line| !line.is_empty()) {
+            html += &format!("<p>{}</p>", prose(line.trim()));
+        }
+
+        for &span in &self.causes {
+            let (line, column) = report.sources.file(span.file).position(span.start);
+            let name = text(&format!("{}:{line}:{column}", report.sources.name(span.file)));
+            html =
+                html.replace(&format!("<p>{name}:"), &format!("<p>{}:", buttons.place(name.clone(), span)));
+        }
+        format!("<article class=\"log\">{}</article>", advice(&html))
+    }
+
+    /// A code block. Its fence is longer than any run of backticks inside, so nothing in the log becomes markup.
+    pub(super) fn markdown(&self) -> String {
+        let block = format!("{}:\n\n{}", plain(&self.title), self.text);
+        let longest_run = block.split(|sign| sign != '`').map(str::len).max().unwrap_or(0);
+        let fence = "`".repeat(longest_run.max(2) + 1);
+        format!("\n{fence}text\n{block}{fence}\n")
+    }
+}
+
+/// Loads the model again, because a report does not keep its clusters.
+fn size_limits(input: &Input) -> SizeLimits {
+    SizeLimits::of(engine::cluster::load(&input.disk(), &input.roots, &input.settings), &input.settings)
+}
