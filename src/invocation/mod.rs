@@ -93,6 +93,10 @@ impl Invocation {
         self.options.iter().any(|option| option.purpose == purpose)
     }
 
+    pub(crate) fn disregards_comments(&self) -> bool {
+        self.options.iter().any(|option| option.name == "--no-ignore-comments")
+    }
+
     pub(crate) fn value_of(&self, name: &str) -> Option<&str> {
         self.options.iter().find(|option| option.name == name)?.value.as_deref()
     }

@@ -46,6 +46,9 @@ pub(super) fn how_to_accept<'d>(
     sources: &Sources,
     invocation: &Invocation,
 ) -> Option<String> {
+    if invocation.disregards_comments() {
+        return None;
+    }
     let failing = Vec::from_iter(findings.into_iter().filter(|d| d.severity > Severity::Info));
     let open = failing.iter().filter(|d| d.code.is_about_change());
     let (deletions, others): (Vec<&&Diagnostic>, Vec<_>) =

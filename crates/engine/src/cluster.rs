@@ -34,8 +34,12 @@ pub(crate) fn load_since(
     settings: &Settings,
 ) -> Loaded {
     let Declared { clusters, projects, releases } = Declared::by(settings);
-    let compose =
-        compose::Options { keeps_other_options: settings.is_for_plan, projects, ..settings.compose.clone() };
+    let compose = compose::Options {
+        keeps_other_options: settings.is_for_plan,
+        is_compared: settings.is_compared,
+        projects,
+        ..settings.compose.clone()
+    };
     let history = checks::settings::history(settings);
     let options = ::load::Options {
         top: local(settings),
@@ -55,7 +59,15 @@ pub(crate) fn load_since(
         is_compared: settings.is_compared,
         is_strict: nested::all(settings).any(|own| own.strict),
     };
-    ::load::load(files, roots, &options)
+    let mut loaded = ::load::load(files, roots, &options);
+    // The comments that accept an edit of a script are part of the model. The checks disregard the others.
+    if settings.disregards_comments() {
+        model::applied::Applied::of_mut(&mut loaded.model)
+            .searched
+            .values_mut()
+            .for_each(|file| file.reviews.clear());
+    }
+    loaded
 }
 
 fn local(settings: &Settings) -> ::load::Local<'_> {

@@ -158,7 +158,7 @@ fn how_to_record_review(plan: &Plan<'_>) -> Option<String> {
     Some(format!(
         "With `strict`, an edit that kraftlint cannot evaluate fails the run. After reviewing a changed command, \
          add `{}` above it. For a removed command, add the comment in its place.",
-        plan.review_comment.as_ref()?
+        plan.review_comment.as_ref().filter(|_| !plan.invocation.disregards_comments())?
     ))
 }
 

@@ -58,7 +58,9 @@ fn comments_in_plan(c: &mut Complaints) {
     let folder = revisions(&[], &[("compose.yml", &cluster())], &[("compose.yml", &moved)]);
     let args = ["changes", "--before", "before", "after", "--no-ignore-comments"];
     c.equal("without the option", &0, &run::run(folder.path(), &args[..4]).code);
-    c.equal("with it", &1, &run::run(folder.path(), &args).code);
+    let ran = run::run(folder.path(), &args);
+    c.equal("with it", &1, &ran.code);
+    c.lacks(&ran.out, &["To accept a change"]);
 }
 
 fn path_with_space(c: &mut Complaints) {

@@ -54,6 +54,6 @@ fn mechanism_not_set(c: &mut Complaints) {
 fn password_in_dotenv(c: &mut Complaints) {
     let folder = hosts(MECHANISM, PASSWORDS[1]);
     let concise = run::run(folder.path(), &["--format", "concise"]).out;
-    c.has(&concise, &["vm3/.env:1:8: error[KL712]", "vm1/.env:1:8"]);
+    c.has(&concise, &["error[KL712]", "vm3/.env:1:8", "vm1/.env:1:8"]);
     c.lacks(&run::run::<&str>(folder.path(), &[]).out, &PASSWORDS);
 }

@@ -99,7 +99,8 @@ fn created_file(c: &mut Complaints) {
         ("cp .env.example .env", "ID3=2", "error"),
         ("cp .env.example .env", "THEME=dark", "error"),
         ("echo COMMIT=$1 >> .env", "", "error"),
-        ("cp logo.png public/", "ID3=3", "error"),
+        ("cp logo.png public/", "ID3=3", "info"),
+        ("cp logo.png public/", "", "error"),
     ] {
         let script = format!("{first_command}\n{LOAD}DC up -d");
         let folder =

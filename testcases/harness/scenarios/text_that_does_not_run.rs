@@ -2,7 +2,7 @@
 
 use libtest_mimic::Trial;
 
-use super::plain_values::{cluster, severity, written};
+use super::plain_values::{cluster, plan, severity, written};
 use crate::harness::support::{Complaints, trial};
 
 pub(super) fn trials() -> Vec<Trial> {
@@ -12,6 +12,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("not_run::the address of a JMX exporter", jmx_address),
         trial("not_run::another project in the build context", other_project),
         trial("not_run::a command in a sentence or a comment", prose),
+        trial("not_run::a plan still protects the data of such a start", prose_in_plan),
     ]
 }
 
@@ -86,6 +87,8 @@ fn prose(c: &mut Complaints) {
         ("README.md", "After a crash, run `DC up -d` with the files of your site.", false),
         ("notes.sh", "# Never run DC up -d without the overlay.", false),
         ("README.md", "```sh\nDC up -d\n```", true),
+        ("README.md", "~~~\nTAG=1 DC up -d\n~~~", true),
+        ("README.md", "```\n# DC up -d\n```", true),
         ("local.sh", "DC up -d", true),
     ];
     for (name, text, expected) in rows {
@@ -93,4 +96,16 @@ fn prose(c: &mut Complaints) {
             [("compose.yml", &*base), ("compose.site.yml", overlay), ("start.sh", script), (name, text)];
         c.equal(text, &expected, &(severity(&written(&files), "KL102", &[]) == "error"));
     }
+}
+
+fn prose_in_plan(c: &mut Complaints) {
+    let services =
+        (1..=3).map(|id| format!("  kafka{id}:\n    volumes: ['/mnt/site/{id}:/var/lib/kafka/data']\n"));
+    let same = [
+        ("compose.site.yml", &*format!("services:\n{}", String::from_iter(services))),
+        ("start.sh", "DC -f compose.yml -f compose.site.yml up -d"),
+        ("README.md", "For local work, run `DC up -d`."),
+    ];
+    let moved = cluster().replace("/srv/kafka", "/srv/bus");
+    c.has(&plan(&same, &[("compose.yml", &cluster())], &[("compose.yml", &moved)]).out, &["KL952"]);
 }

@@ -163,10 +163,13 @@ fn weigh_without_examples(
     examples: &Examples,
 ) -> HashSet<usize> {
     let mut lacking = HashSet::default();
-    for (index, finding) in found.iter_mut().enumerate().filter(|(_, finding)| finding.is_serious()) {
+    for (index, finding) in
+        found.iter_mut().enumerate().filter(|(_, one)| one.is_serious() || one.is_founding())
+    {
         let twin = with.twin_of(finding, cx.sources);
         // An unknown value makes the rules less sure, but removes no problem in a line that has no variable.
-        if examples.has_unknown_values && !has_variable(finding, cx.model, cx.sources) {
+        if examples.has_unknown_values && finding.is_serious() && !has_variable(finding, cx.model, cx.sources)
+        {
             lacking.extend(twin.is_none_or(|twin| twin.severity == Severity::Info).then_some(index));
             continue;
         }

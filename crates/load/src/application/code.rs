@@ -66,8 +66,8 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRe
             .collect();
         inside.order();
         inside.dedup();
-        if let Some(build) = &process.build {
-            projects.get_or_insert_with(|| Projects::list(reader)).keep_own(reader, build, &mut inside);
+        if process.build.is_some() {
+            projects.get_or_insert_with(|| Projects::list(reader)).keep_own(reader, process, &mut inside);
         }
         let script = built.as_ref().map_or_else(|| process.actions(), |built| process.start_actions(built));
         let bootstrap = in_code(reader, &inside, script, shares_code(deployment, process), |file, text| {

@@ -1,7 +1,6 @@
 //! The projects that a Dockerfile copies along with its own, but does not run.
 
 use crate::shared::prelude::*;
-use reading::compose::Build;
 
 /// The build files of all projects, by their folders.
 pub(super) struct Projects(HashMap<String, Vec<String>>);
@@ -15,20 +14,24 @@ impl Projects {
         Projects(by_folder)
     }
 
-    /// Removes the source `files` of other projects, if the Dockerfile is in one project of a larger build context. A project stays if
-    /// the Dockerfile or its own project names it, as it does with a library.
-    pub(super) fn keep_own(&self, reader: &Reader<'_>, build: &Build, files: &mut Vec<&String>) {
+    /// Removes the source `files` of other programs, if the Dockerfile is in one project of a larger build context. A library stays, and
+    /// so does a program that the Dockerfile, its project or the container's command names.
+    pub(super) fn keep_own(&self, reader: &Reader<'_>, process: &Process, files: &mut Vec<&String>) {
+        let Some(build) = &process.build else { return };
         let Some((context, dockerfile)) = build.folder.as_deref().zip(build.file()) else { return };
         let Some((own, build_files)) = self.around(&dockerfile, context) else { return };
         let contents = build_files.iter().chain([&dockerfile]).filter_map(|name| reader.content(name).ok());
         let text: String =
             contents.map(|content| String::from_utf8_lossy(content.bytes()).into_owned()).collect();
+        let is_named = |project: &str| text.contains(project) || process.actions().mentions(project);
 
-        files.retain(|file| {
-            self.around(file, context).is_none_or(|(project, _)| {
-                path::is_below(file, own) || text.contains(path::file_name(project))
-            })
+        let project_of = |file: &str| self.around(file, context).map(|(project, _)| project);
+        let entry_points = files.iter().filter(|file| by_name::is_entry_point(path::file_name(file)));
+        let mut others: HashSet<&String> = entry_points.filter_map(|file| project_of(file)).collect();
+        others.retain(|project| {
+            !path::is_below(project, own) && *project != own && !is_named(path::file_name(project))
         });
+        files.retain(|file| project_of(file).is_none_or(|project| !others.contains(project)));
     }
 
     /// The nearest project above a file that is inside the build context, and is not the whole of it.

@@ -21,6 +21,12 @@ pub fn is_project_file(name: &str) -> bool {
     BUILD_FILES.contains(&name) || name.ends_with(".csproj") || name.ends_with(".fsproj")
 }
 
+/// Whether a source file of this name shows that its project is a program, and not a library.
+pub fn is_entry_point(name: &str) -> bool {
+    let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
+    matches!(stem, "Program" | "Main" | "main" | "__main__") || stem.ends_with("Application")
+}
+
 /// The files that may name the libraries of a program, in the order in which they are searched.
 pub const DEPENDENCY_FILES: [&str; 8] = [
     "pyproject.toml",

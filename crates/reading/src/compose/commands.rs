@@ -248,7 +248,7 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
     let (mut found, mut entered, mut exported) = (Vec::new(), String::new(), Vec::new());
     let mut is_in_block = false;
     for line in text.lines() {
-        is_in_block ^= line.trim_start().starts_with("```");
+        is_in_block ^= ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence));
         if line.starts_with("```") {
             entered.clear();
             exported.clear();
@@ -273,6 +273,8 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
                 at += 1;
                 continue;
             };
+            // Whoever names the files means them.
+            let is_in_prose = is_in_prose && command.files.is_empty();
             if command.has_file_list && at > 0 && words.get(at - 1) == Some(&"export") {
                 exported.clone_from(&command.files);
             } else if command.files.is_empty() {
@@ -289,15 +291,19 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
     found
 }
 
-/// Whether a line is a comment, or a sentence of a guide. A line that only has a command is neither, even outside of a code block.
+/// Whether a line is a comment, or a sentence of a guide. In a guide, a line that starts with its command is neither, even behind a
+/// prompt such as `#`.
 fn is_prose(file: &str, line: &str, is_in_block: bool) -> bool {
-    let is_guide = file.ends_with(".md") || path::file_name(file).to_ascii_lowercase().starts_with("readme");
-    if is_in_block || !is_guide {
-        return line.trim_start().starts_with('#');
+    let is_comment = line.trim_start().starts_with('#');
+    if !file.ends_with(".md") && !path::file_name(file).to_ascii_lowercase().starts_with("readme") {
+        return is_comment;
     }
-    let command = line.trim_start_matches(|c: char| c.is_ascii_digit() || " \t-*.$>`".contains(c));
-    !line.starts_with("    ")
-        && !["docker", "sudo ", "podman", "cd "].iter().any(|word| command.starts_with(word))
+    let text = line.trim_start_matches(|c: char| c.is_ascii_digit() || " \t-*.$#>`".contains(c));
+    let first = text.split_whitespace().next().unwrap_or_default();
+    let is_command =
+        first.contains('=') || matches!(first, "docker" | "docker-compose" | "sudo" | "podman" | "cd");
+    let is_code = is_in_block || line.starts_with("    ");
+    !is_command && (is_comment || !is_code)
 }
 
 /// Whether a text has one of the ways to run Docker on another machine.

@@ -23,6 +23,9 @@ pub struct Options {
     /// Services also get the options that no rule reads.
     #[doc(hidden)]
     pub keeps_other_options: bool,
+    /// Two revisions are compared. Then even a sentence about a start counts, because someone may have data there.
+    #[doc(hidden)]
+    pub is_compared: bool,
     /// What to read in place of a missing `.env`, by its folder.
     #[doc(hidden)]
     pub dotenv_examples: HashMap<String, DotenvExample>,

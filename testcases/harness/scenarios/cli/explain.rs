@@ -95,6 +95,10 @@ fn controller_is_down(c: &mut Complaints) {
     c.has(&text, &["node 2, which is kafka2", "no firewall blocks port 9093"]);
     c.lacks(&text, &["KL117", "KL240", "KL801"]);
     c.lacks(&explained("kafka2/172.18.0.3:9094"), &["the right address"]);
+
+    let refused = "[RaftManager id=1] Connection to node 2 (kafka2/172.18.0.3:9093) failed authentication due to: Authentication failed: \
+                   Invalid username or password";
+    c.lacks(&run::run(folder.path(), &["explain", refused]).out, &["firewall"]);
 }
 
 fn large_folder(c: &mut Complaints) {

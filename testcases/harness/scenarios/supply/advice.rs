@@ -167,7 +167,8 @@ fn with_dockerfile(at: &Path) -> &'static [&'static str] {
 
 fn of_values() -> Vec<Way> {
     vec![
-        way("Set the variables with --env", || form("compose"), |_| &["--env", "id=7"]).hiding(&["id"]),
+        way("Set the variables in .env, or pass them with --env", || form("compose"), |_| &["--env", "id=7"])
+            .hiding(&["id"]),
         way(
             "under [images] in kraftlint.toml",
             || private_image("compose"),

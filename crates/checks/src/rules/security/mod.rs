@@ -38,6 +38,7 @@ pub(crate) const CHECKS: &[Check] = &[
     cluster(scram_user_not_created::differently, &[KL710]),
     cluster(node_not_authorized::check, &[KL705, KL711]),
     cluster(node_login_refused::check, &[KL232, KL233, KL712]),
+    review(node_login_refused::hide_behind_default_mechanism),
     node(metadata_client_without_login::check, &[KL713]),
     node(oauth_url_not_allowed::check, &[KL714]),
     run(oauth_url_not_allowed::of_tools, &[KL714]),

@@ -6,6 +6,22 @@ use crate::base::lookups::calls::{Call, Side};
 use crate::base::prelude::*;
 use model::{Answer, Login, Misfit, Refusal};
 
+const TO_CONTROLLERS: &str = "sasl.mechanism.controller.protocol";
+
+/// A node that leaves its mechanism at GSSAPI has no login for it, and is refused by the others. One line corrects both.
+pub(super) fn hide_behind_default_mechanism(cx: &Context<'_>, found: &mut [Finding]) {
+    let causes = found.iter().filter(|one| one.code == Code::KL702 && one.is_error());
+    let mut failing: HashSet<NodeRef> =
+        causes.filter(|one| one.has_key(TO_CONTROLLERS)).flat_map(|one| one.nodes.iter().copied()).collect();
+    failing.retain(|at| cx.model.node(*at).is_some_and(|node| node.settings.get(TO_CONTROLLERS).is_none()));
+
+    for finding in found.iter_mut().filter(|one| one.code == Code::KL233) {
+        if !finding.nodes.is_empty() && finding.nodes.iter().all(|node| failing.contains(node)) {
+            finding.hidden_by.push(Code::KL702);
+        }
+    }
+}
+
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut first = None;
     for side in [Side::Controllers, Side::Brokers] {
@@ -76,7 +92,7 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
         Misfit::Mechanism(_) if itself && by.is_none() => return None,
         Misfit::Mechanism(enabled) => {
             let (code, mechanism_key) = match call.side {
-                Side::Controllers => (Code::KL233, "sasl.mechanism.controller.protocol"),
+                Side::Controllers => (Code::KL233, TO_CONTROLLERS),
                 Side::Brokers => (Code::KL232, "sasl.mechanism.inter.broker.protocol"),
             };
             let message = format!(
@@ -90,7 +106,7 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
                     .key(call.key),
             };
             let advice = match (by, enabled.as_slice()) {
-                (None, [only]) => {
+                (None, [only]) if code != Code::KL233 || !only.starts_with("SCRAM") => {
                     Assignments::one(call.node, mechanism_key, only).advice_after("On every node,")
                 }
                 _ => "Use the same mechanism on every node, and list it in sasl.enabled.mechanisms.".into(),
@@ -123,16 +139,16 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
                     },
                 ),
             };
-            let own_password =
-                password_elsewhere(own.place, "password=").filter(|_| matches!(why, Misfit::Password));
-            let mut finding = Finding::at(Code::KL712, own_password.unwrap_or(own.place), message);
-            // Baselines know the finding by the file that has the login.
-            finding.fingerprint_file = own_password.map(|_| own.place.span().file);
-            let expected =
-                password_elsewhere(place, &format!("user_{}=", own.user)).filter(|_| own_password.is_some());
-            finding
+            let mut finding = Finding::at(Code::KL712, own.place, message)
                 .label("this node's credentials")
-                .related_value(expected.unwrap_or(place), format!("the users of {other}"))
+                .related_value(place, format!("the users of {other}"));
+            if matches!(why, Misfit::Password) {
+                let expected = password_elsewhere(place, &format!("user_{}=", own.user));
+                finding = finding
+                    .related_if(password_elsewhere(own.place, "password="), format!("the password of {node}"))
+                    .related_if(expected, format!("the password that {other} expects"));
+            }
+            finding
                 .help(format!("{result} {advice}"))
                 .key(own.key.unwrap_or("sasl.jaas.config"))
                 .key(key.unwrap_or("sasl.jaas.config"))

@@ -126,7 +126,8 @@ fn is_in_string(code: &str, mistake: &jaas_section::Mistake) -> bool {
     let before_mistake = code.get(..mistake.at.start).unwrap_or_default();
     let (before, _) = before_mistake.rsplit_once(&mistake.section).unwrap_or_default();
     let before = before.replace("\\\"", "").replace("'\"'", "");
-    ["\"", "'''", "`"].iter().any(|quote| before.matches(quote).count() % 2 == 1)
+    let may_be_in_heredoc = contains_any(&before, &["<<~", "<<-", "<<<"]);
+    may_be_in_heredoc || ["\"", "'''", "`"].iter().any(|quote| before.matches(quote).count() % 2 == 1)
 }
 
 /// With blanks in their place. Java skips them, so they hide no mistake.

@@ -56,7 +56,7 @@ pub fn open_causes(log: &str, line: &KnownLine, report: &Report) -> OpenCauses {
 /// What to check if a node cannot connect to a controller, although the files have that controller at that address and its port is open.
 fn unreachable_controller(text: &str, report: &Report) -> Option<String> {
     let (id, rest) = text.split_once("Connection to node ")?.1.split_once(" (")?;
-    let (host, port) = rest.split_once(')')?.0.rsplit_once(':')?;
+    let (host, port) = rest.split_once(") could not be established")?.0.rsplit_once(':')?;
     let cluster = only_cluster(report).filter(|_| Side::of(text) == Some(Side::Quorum))?;
     let node = cluster.nodes.iter().find(|node| node.id.is_some() && node.id == id.parse().ok())?;
 

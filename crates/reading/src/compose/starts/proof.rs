@@ -24,15 +24,13 @@ pub(super) fn weigh(commands: Vec<Start>, parts: &Parts, stack_of: &HashMap<File
     let for_all_nodes = commands.iter().filter(|start| is_for_all_nodes(start, parts));
     let shared: HashSet<Span> =
         for_all_nodes.flat_map(|start| &start.variables).map(|(name, _)| name.span()).collect();
-    let mut commands =
-        Vec::from_iter(commands.into_iter().map(|start| for_its_services(start, parts, &shared)));
-    drop_bases_in_prose(&mut commands);
+    let commands = Vec::from_iter(commands.into_iter().map(|start| for_its_services(start, parts, &shared)));
     let evidence = Evidence::new(&commands, parts, stack_of);
     commands.into_iter().filter_map(|start| evidence.weigh(start)).collect()
 }
 
 /// A sentence or a comment with `docker compose up` does not show that a base runs alone, if the scripts always add an overlay to it.
-fn drop_bases_in_prose(commands: &mut Vec<Start>) {
+pub(super) fn drop_bases_in_prose(commands: &mut Vec<Start>) {
     let mut always_has_overlay = HashMap::default();
     for start in
         commands.iter().filter(|start| start.basis == Basis::Command && start.creates != Creates::Nothing)

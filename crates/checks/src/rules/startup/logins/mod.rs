@@ -227,10 +227,14 @@ fn only_mechanism_with_login(channel: &Channel<'_>) -> Option<&'static str> {
 /// The lines for the `missing` logins, as far as they only need a user and a password.
 fn advice(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>) -> Advice {
     let node = channel.node;
-    if let Some(mechanism) =
-        only_mechanism_with_login(channel).filter(|_| first.by.is_none() && missing.len() == 1)
+    // Controllers cannot use SCRAM among themselves, because its users are stored in the quorum.
+    let is_usable = |mechanism: &&str| !channel.to_controllers || !mechanism.starts_with("SCRAM");
+    if let Some(mechanism) = only_mechanism_with_login(channel).filter(is_usable)
+        && first.by.is_none()
+        && missing.len() == 1
     {
-        return Assignments::one(node, first.key, mechanism)
+        let key = if first.key == ENABLED { channel.own_key(ENABLED) } else { first.key.to_owned() };
+        return Assignments::one(node, &key, mechanism)
             .advice_after(format!("The listener only has one for {mechanism}. To use that, on every node,"));
     }
 
