@@ -4,12 +4,13 @@ use crate::base::diagnostic::Code;
 use reading::words::contains_any;
 
 /// The likeliest cause of a line with these words. The first entry that fits counts.
-const LIKELIEST: [(&str, Code); 5] = [
+const LIKELIEST: [(&str, Code); 6] = [
     ("bootstrap", Code::KL801),
     ("Bootstrap broker", Code::KL801),
     // Until a client has reached a broker, its bootstrap servers have negative ids.
     ("node -", Code::KL801),
     ("(localhost/", Code::KL221),
+    ("[RaftManager ", Code::KL117),
     ("must be a listener name defined in advertised.listeners", Code::KL230),
 ];
 
