@@ -6,7 +6,7 @@ use crate::members::Members;
 use crate::names::{Names, own_name};
 use crate::output::{Views, all_of, list, plain};
 use engine::cluster::ClusterRef;
-use engine::diagnostic::supply::{NodeFiles, Step, Supply};
+use engine::diagnostic::supply::{NodeFiles, Step, Supply, copy_dotenv_example};
 use engine::diagnostic::{Code, Diagnostic, HelpPart, Remedy, Severity, layout};
 use engine::mention::{Mention, names_in, renamed};
 use engine::report::{Report, forecast};
@@ -71,10 +71,7 @@ impl Gap {
                 let (what, name) = only.as_deref().map_or(("them", "NAME"), |name| ("it", name));
                 (format!("Set {what} in .env, or pass --env {name}=VALUE."), None)
             }
-            Advice::Example(file) => {
-                let real = path::child(path::parent(file), ".env");
-                (format!("Copy {file} to {real}."), None)
-            }
+            Advice::Example(file) => (copy_dotenv_example(file), None),
             Advice::Own(text) => (text.clone(), None),
         };
         let for_any_node = renamed(cause, |_| Mention::default());

@@ -12,6 +12,7 @@ use super::views::transfer;
 use super::weigh::provisional::may_be_left_to_fill_in;
 use super::{passed_secrets, stakes};
 use crate::base::diagnostic::Diagnostic;
+use crate::base::diagnostic::supply::copy_dotenv_example;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use model::inferred::Inferred;
@@ -65,11 +66,8 @@ pub(super) fn ask_for_real_files(found: &mut [Finding], model: &Model, sources: 
     let examples: HashMap<_, _> = places.map(|(place, example)| (sources.line(*place), example)).collect();
     for gap in found.iter_mut().filter(|finding| finding.code == Code::KL903) {
         if let Some(example) = examples.get(&sources.line(gap.primary.span)) {
-            let real = path::child(path::parent(example), ".env");
-            gap.advice = vec![
-                format!("Some checks were skipped, because .env is missing. Copy {example} to {real}.")
-                    .into(),
-            ];
+            let advice = copy_dotenv_example(example);
+            gap.advice = vec![format!("Some checks were skipped, because .env is missing. {advice}").into()];
         }
     }
 }
@@ -181,7 +179,8 @@ fn weigh_without_examples(
         let example = examples.nearest(finding, cx.sources);
         if cx.settings_for(finding).strict {
             let advice = format!(
-                "A value in .env may correct this, but that file is missing. Create it from {example}."
+                "A value in .env may correct this, but that file is missing. Create it from {example}. If the \
+                 cluster has data, keep its cluster id and node ids."
             );
             finding.advice.push(advice.into());
         } else {

@@ -137,3 +137,9 @@ impl NodeFiles {
         )
     }
 }
+
+/// The advice to create the `.env` that is missing next to `example`.
+pub fn copy_dotenv_example(example: &str) -> String {
+    let real = reading::source::path::child(reading::source::path::parent(example), ".env");
+    format!("Copy {example} to {real}. If the cluster has data, keep its cluster id and node ids.")
+}
