@@ -21,7 +21,12 @@ const GENERATED: usize = 250;
 const FLOOR: usize = 40;
 
 pub(super) fn trials() -> Vec<Trial> {
-    vec![trial("shell::known", known), trial("shell::hard", hard), trial("shell::generated", generated)]
+    vec![
+        trial("shell::known", known),
+        trial("shell::hard", hard),
+        trial("shell::generated", generated),
+        trial("shell::syntax errors", syntax_errors),
+    ]
 }
 
 fn known(complaints: &mut Complaints) {
@@ -49,6 +54,26 @@ fn generated(complaints: &mut Complaints) {
     println!("{known} of {GENERATED} generated scripts are known");
     complaints
         .check(known * 100 >= GENERATED * FLOOR, || format!("only {known} of {GENERATED} scripts are known"));
+}
+
+/// Removes one word from each valid script. Bash must refuse each result in which kraftlint finds a syntax error.
+fn syntax_errors(complaints: &mut Complaints) {
+    needs::bash();
+    let mut errors = 0;
+    for script in section("syntax") {
+        let words = Vec::from_iter(script.split(' '));
+        for removed in 0..=words.len() {
+            let kept = words.iter().enumerate().filter(|(index, _)| *index != removed);
+            let damaged = Vec::from_iter(kept.map(|(_, word)| *word)).join(" ");
+            if engine::script::syntax_error(&damaged).is_none() {
+                continue;
+            }
+            errors += 1;
+            let bash = child::command("bash").args(["-n", "-c", &damaged]).output().unwrap();
+            complaints.check(!bash.status.success(), || format!("bash accepts {damaged:?}"));
+        }
+    }
+    complaints.check(errors >= 40, || format!("only {errors} syntax errors were found"));
 }
 
 /// The lines below `## name`.

@@ -5,7 +5,7 @@
 //! exec` and `bash -c`. Variables that the script sets to a literal value are expanded; everything else is a
 //! hole. Nothing is executed, and no branch is chosen.
 //!
-//! Syntax errors are left to shellcheck: whatever cannot be parsed is skipped. Here-documents are read on their own.
+//! Whatever cannot be parsed is skipped; [`syntax_error`] says whether a shell would refuse it. Here-documents are read on their own.
 //!
 //! [`makefile`] is the only reader of makefiles.
 
@@ -40,6 +40,7 @@ mod requests;
 mod run_options;
 mod scram;
 mod sed;
+mod syntax;
 mod topics;
 mod unit;
 mod wrapper;
@@ -68,8 +69,9 @@ pub use prose::{effective_code, without_preamble, without_prose};
 pub use requests::{Envelope, Request};
 pub use run_options::DockerRun;
 pub use scram::{ScramUser, formatted_users};
+pub use syntax::{SyntaxError, SyntaxErrorKind, syntax_error};
 pub use unit::{script as unit_script, settings as unit_lines};
-pub use wrapper::{bare as without_wrappers, called_script, entered_container, is_shell};
+pub use wrapper::{bare as without_wrappers, called_script, entered_container, inline_script, is_shell};
 pub use writes::Created;
 
 use std::ops::Range;

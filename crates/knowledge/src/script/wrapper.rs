@@ -74,6 +74,17 @@ pub fn entered_container(command: &Command) -> Option<Text> {
     }
 }
 
+/// The script in `sh -c SCRIPT` or `bash -c SCRIPT`, if `words` are such a command.
+pub fn inline_script(words: &[Text]) -> Option<Text> {
+    let word = |text: &Text| Word { text: text.clone(), span: text.place(), random_uuid: false };
+    let words = Vec::from_iter(words.iter().map(word));
+    let (shell, arguments) = bare(&words).split_first()?;
+    let call = ShellCall::new(arguments);
+    let is_inline =
+        matches!(program(&shell.text), "ash" | "bash" | "dash" | "sh") && call.flags.contains('c');
+    call.operand.filter(|_| is_inline).map(|script| script.text.clone())
+}
+
 /// The arguments of a shell.
 struct ShellCall<'w> {
     /// The options of one letter that it turns on.

@@ -319,13 +319,21 @@ fn by_entrypoint(
 
 /// Records whether the files show everything that the node's container gets. `is_complete` says that all files of the deployment were
 /// parsed.
-pub(super) fn note_what_is_shown(node: &mut Node, deployment: &Deployment, run: &Run, is_complete: bool) {
-    let (Some(entry), Some(at)) = (&mut node.entry, node.process) else { return };
-    entry.complete &= is_complete;
-
-    let unseen = deployment.processes.get(at.process).and_then(|own| own.environment_incomplete.as_ref());
-    let only_lacks_variables = unseen.is_some_and(only_hides_variables);
-    if entry.pristine && is_complete && !run.adds_files && (entry.complete || only_lacks_variables) {
+pub(super) fn note_what_is_shown(node: &mut Node, container: &Container<'_>, run: &Run, is_complete: bool) {
+    let has_known_start = match &mut node.entry {
+        Some(entry) => {
+            entry.complete &= is_complete;
+            let unseen = container.process.environment_incomplete.as_ref();
+            entry.pristine && (entry.complete || unseen.is_some_and(only_hides_variables))
+        }
+        None => {
+            run.program == Program::Server
+                && node.is_complete()
+                && container.unseen_variables(run).is_none()
+                && vendor_scripts::are_pristine(container, run)
+        }
+    };
+    if has_known_start && is_complete && !run.adds_files {
         model::container_files::mark_all_shown(node);
     }
 }

@@ -52,7 +52,7 @@ impl Stage<'_, '_> {
         let environment = container.environment(&variables, &run);
         let node = node::read(self.reader, deployment, at, &container, &environment, &run, name);
         if let Some(mut node) = node.filter(|node| !node::is_blank(deployment, process, node)) {
-            node::note_what_is_shown(&mut node, deployment, &run, is_complete);
+            node::note_what_is_shown(&mut node, &container, &run, is_complete);
             node.invisible = invisible;
             self.model.add(node);
         }
@@ -129,7 +129,7 @@ impl Stage<'_, '_> {
 
         let (mut of_image, mut built) = (Vec::new(), None);
         if let Some(mut node) = node {
-            node::note_what_is_shown(&mut node, deployment, &run, is_complete);
+            node::note_what_is_shown(&mut node, &container, &run, is_complete);
             (node.invisible, node.built) = (invisible, container.built.map(Box::new));
             let added = model.add(node);
             if !container.for_formatting.is_empty() {

@@ -49,7 +49,7 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
                 .commands
                 .iter()
                 .take_while(|command| !command.texts().any(mentions_entrypoint) || command.delegates)
-                .any(adds_files),
+                .any(|command| adds_files(command, program)),
         ends_with_tool: program == Program::Client && ends_with_tool(seen),
         more_variables,
         touched: if program == Program::Server { touched(seen) } else { Vec::new() },
@@ -71,11 +71,13 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
     Run { started, build, ..run }
 }
 
-fn adds_files(command: &Command) -> bool {
+fn adds_files(command: &Command, program: Program) -> bool {
+    // A command that starts Kafka itself often prepares the property file first.
+    let is_server_file = |file: &Text| program == Program::Server && file.as_str().ends_with(".properties");
     match command.program() {
         "keytool" | "update-ca-certificates" => true,
         "rm" => false,
-        _ => script::written_by(command).is_none_or(|files| !files.is_empty()),
+        _ => script::written_by(command).is_none_or(|files| !files.iter().all(is_server_file)),
     }
 }
 
@@ -101,7 +103,11 @@ fn touched(script: &Script) -> Vec<Text> {
     };
     let named =
         script.commands.iter().filter(changes).flat_map(|command| &command.words).map(|word| &word.text);
-    let assigned = script.commands.iter().flat_map(|command| &command.assignments).map(|(name, _)| name);
+    // `KAFKA_OPTS= kafka-storage.sh format …` changes the variable for that tool alone.
+    let is_other_tool =
+        |command: &&Command| script::is_kafka_tool(command.program()) && !script::starts_server(command);
+    let assigning = script.commands.iter().filter(|command| !is_other_tool(command));
+    let assigned = assigning.flat_map(|command| &command.assignments).map(|(name, _)| name);
     named.chain(assigned).cloned().collect()
 }
 

@@ -239,6 +239,10 @@ impl<'s> Container<'s> {
     /// See [`model::Node`].
     pub(super) fn for_scripts(&self, run: &Run) -> Vec<Variable> {
         const READ: [&str; 3] = ["JMX_PORT", "KAFKA_HEAP_OPTS", "KAFKA_JMX_OPTS"];
+        const JAVA_OPTIONS: [&str; 4] =
+            ["EXTRA_ARGS", "JAVA_TOOL_OPTIONS", "KAFKA_JVM_PERFORMANCE_OPTS", "KAFKA_OPTS"];
+        // These programs clear the environment.
+        let passes_options = !run.adds_files && !run.started.script.may_run(&["runuser", "su", "sudo"]);
         let changes_scripts =
             |text: &Text| text.as_str().contains("kafka-run-class") || text.as_str() == "patch";
         let has_heap = |v: &Variable| {
@@ -257,7 +261,7 @@ impl<'s> Container<'s> {
             || self.of_image(&[]).any(|v| has_heap(&v));
         let counts = |v: &Variable| {
             let name = v.name.as_str();
-            READ.contains(&name)
+            (READ.contains(&name) || passes_options && JAVA_OPTIONS.contains(&name))
                 && !is_unclear
                 && !run.touched.iter().any(|word| word.as_str().starts_with(name))
         };

@@ -5,6 +5,7 @@
 
 use crate::base::prelude::*;
 use model::container_files::{are_all_shown, copied, stock_image};
+use model::started::Started;
 use model::storage::mounts::has_unknown_mount;
 
 /// The settings whose classes a broker loads when it starts.
@@ -25,8 +26,10 @@ const LIBS: [&str; 3] = ["/usr/share/java/kafka/", "/opt/kafka/libs/", "/opt/bit
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let facts = image_facts(node);
-    let is_stock = facts.has_only_kafkas_classes;
-    let Some(entry) = node.entry.as_ref().filter(|_| is_stock && are_all_shown(node)) else { return };
+    if !facts.has_only_kafkas_classes || !are_all_shown(node) {
+        return;
+    }
+    let has_unseen_variables = node.entry.as_ref().is_some_and(|entry| !entry.complete);
     let Some(process) = cx.process_of(node) else { return };
     let Some(image) = stock_image(cx.model, node).map(Text::as_str) else { return };
     // A mounted folder may have the class, and CLASSPATH may name it.
@@ -47,8 +50,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         || has_unknown_mount(process)
         || facts.contents(image, node.versions).is_none()
         || process.mounts.iter().chain(copied(node)).any(may_hold)
-        || !entry.complete && process.mounts.iter().any(|mount| may_be_in_class_path(node, mount))
-        || entry.rest.iter().any(|v| v.name.as_str() == "CLASSPATH")
+        || has_unseen_variables && process.mounts.iter().any(|mount| may_be_in_class_path(node, mount))
+        || sets_class_path(node, process)
     {
         return;
     }
@@ -83,6 +86,16 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             .key(setting.key());
         out.push(finding);
     }
+}
+
+fn sets_class_path(node: &Node, process: &Process) -> bool {
+    let is_class_path = |name: &Text| name.as_str() == "CLASSPATH";
+    if let Some(entry) = &node.entry {
+        return entry.rest.iter().any(|variable| is_class_path(&variable.name));
+    }
+    let of_image = node.built.iter().flat_map(|built| &built.variables).map(|(name, _)| name);
+    let mut names = process.environment.iter().map(|variable| &variable.name).chain(of_image);
+    names.any(is_class_path) || Started::of(process).script.mentions_any(&["CLASSPATH", "kafka.Kafka"])
 }
 
 /// An unseen CLASSPATH may name any folder but that of the data.

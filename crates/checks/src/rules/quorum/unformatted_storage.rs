@@ -1,6 +1,9 @@
 //! KL137: a script that installs Kafka and starts it, while nothing formats the storage.
 
 use crate::base::prelude::*;
+use knowledge::image::scripts::uses_entrypoint;
+use model::container_files::are_all_shown;
+use model::started::Started;
 use model::storage::dirs::{Dir, dirs};
 use model::storage::disks::Disk;
 
@@ -67,23 +70,63 @@ fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Finding> {
     Some(in_container(cx, node, start).related_text(install, "a new installation"))
 }
 
-/// A command that only starts Kafka in place of the image's script, with no volume that could be formatted.
+/// A command that starts Kafka in place of the image's script, on storage that starts empty.
 fn in_stock_image(cx: &WholeRun<'_>, node: &Node) -> Option<Finding> {
     let process = cx
         .process_of(node)
         .filter(|process| process.build.is_none() && node.image_known && node.entry.is_none())?;
-    let start = process.entrypoint.as_ref().or(process.command.as_ref())?.words.first()?;
-    if !path::file_name(start.as_str()).starts_with("kafka-server-start")
-        || !node.is_complete()
-        || !node.is_kraft()
-    {
+    let start = plain_start(node, process)?;
+    if !node.is_complete() || !node.is_kraft() || may_format(cx, node, node.anchor.file) {
         return None;
     }
 
     let is_mounted =
         |dir: &Dir<'_>| process.mounts.iter().any(|mount| path::is_below(dir.path, mount.path()));
-    let is_new = !dirs(node)?.iter().any(is_mounted) || has_only_empty_volumes(cx, node, process);
-    (is_new && !may_format(cx, node, node.anchor.file)).then(|| in_container(cx, node, start))
+    if !dirs(node)?.iter().any(is_mounted) || has_only_empty_volumes(cx, node, process) {
+        return Some(in_container(cx, node, &start));
+    }
+
+    let volume = own_new_volume(cx, node, process)?;
+    let finding = in_container(cx, node, &start)
+        .severity(Severity::Info)
+        .related_text(&volume.target, "Compose creates this volume empty")
+        .advise(
+            "This is only a hint, because somebody may have formatted the volume by hand. If so, use the \
+             cluster.id from its meta.properties as the ID.",
+        );
+    Some(finding)
+}
+
+/// The `kafka-server-start` of a container that runs nothing before it that could format the storage.
+fn plain_start(node: &Node, process: &Process) -> Option<Text> {
+    let first = process.entrypoint.as_ref().or(process.command.as_ref())?.words.first()?;
+    if path::file_name(first.as_str()).starts_with("kafka-server-start") {
+        return Some(first.clone());
+    }
+    let script = &Started::of(process).script;
+    let may_format =
+        script.mentions_any(&["kafka-storage", "StorageTool", "meta.properties"]) || uses_entrypoint(script);
+    let start = script.server_starts().pop().filter(|_| are_all_shown(node) && !may_format)?;
+    Some(start.program)
+}
+
+/// The mount of a data directory, if Compose creates its volume and no other service or command can fill it.
+fn own_new_volume<'m>(cx: &WholeRun<'m>, node: &'m Node, process: &Process) -> Option<&'m Mount> {
+    let deployment = cx.model.deployment_of(node.process)?;
+    let mount = cx.model.data_dirs(node).iter().find_map(|dir| dir.mount)?;
+    let MountSource::Volume(key) = &mount.source else { return None };
+    if !deployment.volume(key)?.starts_empty || process.is_prepared {
+        return None;
+    }
+
+    let is_this_volume =
+        |mount: &Mount| matches!(&mount.source, MountSource::Volume(other) if other.as_str() == key.as_str());
+    let is_shared =
+        deployment.processes.iter().filter(|other| other.mounts.iter().any(is_this_volume)).count() > 1;
+    // `docker compose run kafka kafka-storage.sh format …` may be in any script.
+    let is_formatted_by_script =
+        cx.model.scripts.for_kafka().any(|script| !script.actions.formats().is_empty());
+    (!is_shared && !is_formatted_by_script).then_some(mount)
 }
 
 /// An `emptyDir` or a `tmpfs` has nothing at the start, unless an init container fills it.

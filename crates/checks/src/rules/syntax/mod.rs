@@ -1,6 +1,7 @@
 //! How files are written: what cannot be parsed, and what does not mean what it appears to mean. Only these checks see the bytes of a file.
 
 mod broken_continuation;
+mod broken_shell_command;
 mod command_without_shell;
 mod crlf_script;
 mod dropped_line_break;
@@ -41,6 +42,7 @@ pub(crate) const CHECKS: &[Check] = &[
     file(values::in_file, &[KL013]),
     run(crlf_script::check, &[KL016]),
     run(broken_continuation::check, &[KL017]),
+    deployment(broken_shell_command::check, &[KL017]),
     run(unquoted_options::check, &[KL017]),
     deployment(list_entries::check, &[KL018]),
     deployment(command_without_shell::check, &[KL627]),

@@ -88,9 +88,9 @@ impl<'m> Trust<'m> {
     }
 }
 
-/// Does the container need a command of its own, as with Strimzi's image, and does that install nothing?
+/// Whether the container's own command installs nothing, so that it only has the programs of its image.
 fn only_starts_kafka(checked: &Checked<'_>) -> bool {
-    if !image_facts(checked.node).is_file_only() {
+    if !image_facts(checked.node).is_file_only() && !are_all_shown(checked.node) {
         return false;
     }
     let script = checked.process.actions();

@@ -1,0 +1,262 @@
+//! The grammar of commands: lists, pipelines, simple commands and compound commands.
+
+use super::SyntaxErrorKind::{MissingOperand, Unclosed, Unexpected};
+use super::{HereDocument, Parsed, Parser, Stop, Token, TokenKind};
+use reading::text::HOLE;
+
+/// The tokens that end a list of commands.
+const CLOSERS: [&str; 12] = ["then", "elif", "else", "fi", "do", "done", "esac", "}", ")", ";;", ";&", ";;&"];
+
+impl<'t> Parser<'t> {
+    pub(super) fn script(&mut self) -> Parsed {
+        self.advance()?;
+        self.list()?;
+        if self.token.kind == TokenKind::End { Ok(()) } else { Err(self.token.error(Unexpected)) }
+    }
+
+    /// Reads commands up to the first token that cannot continue the list. Returns whether there was a command.
+    pub(super) fn list(&mut self) -> Parsed<bool> {
+        let mut has_command = false;
+        loop {
+            while self.token.kind == TokenKind::Newline {
+                if self.depth == 0 {
+                    self.valid_length = self.position;
+                }
+                self.advance()?;
+            }
+            if self.token.kind == TokenKind::End || CLOSERS.contains(&self.token.text) {
+                return Ok(has_command);
+            }
+            self.joined_commands()?;
+            has_command = true;
+            if !self.accept(&[";", "&"])? && self.token.kind != TokenKind::Newline {
+                return Ok(true);
+            }
+        }
+    }
+
+    /// Reads commands that are joined by `&&`, `||` or a pipe.
+    fn joined_commands(&mut self) -> Parsed {
+        loop {
+            self.nested(Self::command)?;
+            let operator = self.token;
+            if !self.accept(&["&&", "||", "|", "|&"])? {
+                return Ok(());
+            }
+            self.skip_newlines()?;
+            if self.token.kind == TokenKind::End {
+                return Err(operator.error(MissingOperand));
+            }
+        }
+    }
+
+    fn command(&mut self) -> Parsed {
+        while self.accept(&["!", "time"])? {
+            if self.token.kind != TokenKind::Word || self.token.text.starts_with('-') {
+                return Err(Stop::Unsupported);
+            }
+        }
+        let opener = self.token;
+        match opener.text {
+            "if" => self.if_clause(opener)?,
+            "while" | "until" => {
+                self.body(opener, &["do"])?;
+                self.body(opener, &["done"])?;
+                self.advance()?;
+            }
+            "for" => self.for_clause(opener)?,
+            "case" => self.case_clause(opener)?,
+            "(" if self.rest().starts_with('(') => self.arithmetic()?,
+            "(" | "{" => {
+                self.body(opener, if opener.text == "(" { &[")"] } else { &["}"] })?;
+                self.advance()?;
+            }
+            "[[" => self.conditional_expression()?,
+            "function" => return self.function_keyword(),
+            "coproc" | "select" | "alias" => return Err(Stop::Unsupported),
+            // An unknown value may contain reserved words.
+            text if text.starts_with(HOLE) => return Err(Stop::Unsupported),
+            text if opener.kind == TokenKind::Operator || CLOSERS.contains(&text) => {
+                return Err(opener.error(Unexpected));
+            }
+            _ => return self.simple_command(),
+        }
+        while self.token.kind == TokenKind::Redirection {
+            self.redirection()?;
+        }
+        Ok(())
+    }
+
+    fn simple_command(&mut self) -> Parsed {
+        let mut parts = 0;
+        loop {
+            match self.token.kind {
+                TokenKind::Word => self.advance()?,
+                TokenKind::Redirection => self.redirection()?,
+                _ if parts == 1 && self.token.text == "(" => return self.function_definition(),
+                _ => return Ok(()),
+            }
+            parts += 1;
+        }
+    }
+
+    fn redirection(&mut self) -> Parsed {
+        let operator = self.token;
+        self.advance()?;
+        match self.token.kind {
+            TokenKind::Word => {}
+            TokenKind::Newline | TokenKind::End => return Err(operator.error(MissingOperand)),
+            // Dash reads `&>` as two operators, and `>&2>file` has no word between its two.
+            TokenKind::Redirection => return Err(Stop::Unsupported),
+            TokenKind::Operator => return Err(self.token.error(Unexpected)),
+        }
+        let sign = operator.text.trim_start_matches(|c: char| c.is_ascii_digit());
+        if matches!(sign, "<<" | "<<-") {
+            let delimiter = self.token.text.replace(['"', '\'', '\\'], "");
+            self.here_documents.push(HereDocument { delimiter, strips_tabs: sign == "<<-" });
+        }
+        self.advance()
+    }
+
+    /// Reads the commands after the current token, and stops at the one of `closers` that ends them.
+    fn body(&mut self, opener: Token<'t>, closers: &[&'static str]) -> Parsed {
+        self.advance()?;
+        if !self.list()? && self.token.kind != TokenKind::End {
+            return Err(self.token.error(Unexpected));
+        }
+        self.require(opener, closers)
+    }
+
+    /// Fails unless the current token is one of `expected`. The error names the last of them.
+    fn require(&self, opener: Token<'t>, expected: &[&'static str]) -> Parsed {
+        if expected.contains(&self.token.text) {
+            return Ok(());
+        }
+        match (self.token.kind, expected.last()) {
+            (TokenKind::End, Some(closer)) => Err(opener.error(Unclosed(closer))),
+            _ => Err(self.token.error(Unexpected)),
+        }
+    }
+
+    fn if_clause(&mut self, opener: Token<'t>) -> Parsed {
+        while matches!(self.token.text, "if" | "elif") {
+            self.body(opener, &["then"])?;
+            self.body(opener, &["elif", "else", "fi"])?;
+        }
+        if self.token.text == "else" {
+            self.body(opener, &["fi"])?;
+        }
+        self.advance()
+    }
+
+    fn for_clause(&mut self, opener: Token<'t>) -> Parsed {
+        self.advance()?;
+        if self.token.text == "(" && self.rest().starts_with('(') {
+            self.arithmetic()?;
+        } else {
+            self.word()?;
+            self.skip_newlines()?;
+            if self.accept(&["in"])? {
+                while self.token.kind == TokenKind::Word {
+                    self.advance()?;
+                }
+            }
+        }
+        self.accept(&[";"])?;
+        self.skip_newlines()?;
+        // Bash also takes braces in place of `do` and `done`.
+        if self.token.text == "{" {
+            return Err(Stop::Unsupported);
+        }
+        self.require(opener, &["do"])?;
+        self.body(opener, &["done"])?;
+        self.advance()
+    }
+
+    fn case_clause(&mut self, opener: Token<'t>) -> Parsed {
+        self.advance()?;
+        self.word()?;
+        self.skip_newlines()?;
+        self.require(opener, &["in"])?;
+        self.advance()?;
+        loop {
+            self.skip_newlines()?;
+            if self.token.text == "esac" || self.token.kind == TokenKind::End {
+                break;
+            }
+            self.case_patterns(opener)?;
+            self.list()?;
+            if !self.accept(&[";;", ";&", ";;&"])? {
+                break;
+            }
+        }
+        self.require(opener, &["esac"])?;
+        self.advance()
+    }
+
+    fn case_patterns(&mut self, opener: Token<'t>) -> Parsed {
+        self.accept(&["("])?;
+        self.word()?;
+        while self.accept(&["|"])? {
+            self.word()?;
+        }
+        self.require(opener, &[")"])?;
+        self.advance()
+    }
+
+    /// Reads `((…))`, whose first parenthesis is the current token.
+    fn arithmetic(&mut self) -> Parsed {
+        self.position += 1;
+        self.scan_arithmetic()?;
+        self.advance()
+    }
+
+    /// Skips `[[ … ]]`. A regular expression in there does not follow the rules for words.
+    fn conditional_expression(&mut self) -> Parsed {
+        while self.token.text != "]]" {
+            if matches!(self.token.kind, TokenKind::Newline | TokenKind::End) || self.advance().is_err() {
+                return Err(Stop::Unsupported);
+            }
+        }
+        self.advance()
+    }
+
+    fn function_keyword(&mut self) -> Parsed {
+        self.advance()?;
+        self.word()?;
+        if self.token.text == "(" && !self.rest().trim_start().starts_with(')') {
+            return Err(Stop::Unsupported);
+        }
+        self.function_definition()
+    }
+
+    /// Reads what follows the name of a function.
+    fn function_definition(&mut self) -> Parsed {
+        let parenthesis = self.token;
+        if self.accept(&["("])? && !self.accept(&[")"])? {
+            return Err(parenthesis.error(Unexpected));
+        }
+        self.skip_newlines()?;
+        self.nested(Self::command)
+    }
+
+    fn word(&mut self) -> Parsed {
+        if self.token.kind == TokenKind::Word { self.advance() } else { Err(Stop::Unsupported) }
+    }
+
+    /// Moves past the current token if it is one of `tokens`.
+    fn accept(&mut self, tokens: &[&str]) -> Parsed<bool> {
+        let is_accepted = tokens.contains(&self.token.text);
+        if is_accepted {
+            self.advance()?;
+        }
+        Ok(is_accepted)
+    }
+
+    fn skip_newlines(&mut self) -> Parsed {
+        while self.token.kind == TokenKind::Newline {
+            self.advance()?;
+        }
+        Ok(())
+    }
+}
