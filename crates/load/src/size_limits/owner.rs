@@ -62,6 +62,7 @@ pub(super) fn of(name: &Name, outline: &Outline<'_>, file: &str) -> Owner {
 
     let mut levels = vec![words(&name.written), words(&without_other_entries(before))];
     levels.extend(outline.headings(at).map(|heading| words(&without_other_entries(heading))));
+    let of_pipeline = if is_source { None } else { by_side_of_pipeline(&levels) };
     if !is_source && levels.len() == HEADING {
         levels.push(words(path::file_name(file)));
     }
@@ -71,10 +72,12 @@ pub(super) fn of(name: &Name, outline: &Outline<'_>, file: &str) -> Owner {
     }
 
     let is_below_kafka = levels.iter().any(|level| says_kafka(level));
-    let told = levels
-        .iter()
-        .enumerate()
-        .find_map(|(distance, level)| by_words(name, level, distance, is_below_kafka));
+    let told = of_pipeline.or_else(|| {
+        levels
+            .iter()
+            .enumerate()
+            .find_map(|(distance, level)| by_words(name, level, distance, is_below_kafka))
+    });
     let owner = told.unwrap_or_else(|| by_other_settings(name, outline, is_below_kafka));
     if owner != Owner::Producer {
         return owner;
@@ -84,6 +87,19 @@ pub(super) fn of(name: &Name, outline: &Outline<'_>, file: &str) -> Owner {
     let is_for_client = clues.names_brokers && levels.iter().any(|level| last_of(PRODUCER, level).is_some());
     let is_misplaced = clues.configures_server && !is_for_client;
     if is_misplaced || lacks_library(name, &clues) { Owner::Unclear } else { Owner::Producer }
+}
+
+/// The owner of an option for librdkafka in Vector or Fluent Bit, where the outermost section decides. The user names the
+/// components in between, so `sources.producer_logs` is a consumer.
+fn by_side_of_pipeline(levels: &[Vec<String>]) -> Option<Owner> {
+    if !levels.iter().take(HEADING + 1).flatten().any(|word| word.ends_with("rdkafka")) {
+        return None;
+    }
+    levels.iter().rev().find_map(|level| match level.first()?.as_str() {
+        "sources" | "input" | "inputs" => Some(Owner::Other),
+        "sinks" | "output" | "outputs" => Some(Owner::Producer),
+        _ => None,
+    })
 }
 
 fn by_words(name: &Name, level: &[String], distance: usize, is_below_kafka: bool) -> Option<Owner> {
@@ -97,10 +113,7 @@ fn by_words(name: &Name, level: &[String], distance: usize, is_below_kafka: bool
     if last_of(PRODUCER, level) > last_of(CONSUMER, level) {
         return Some(Owner::Producer);
     }
-    // Vector lists its consumers below `sources`.
-    let is_source =
-        name.is_shared() && distance >= HEADING && level.first().is_some_and(|word| word == "sources");
-    if is_source || has(CONSUMER) || (distance <= HEADING && has(PROSE)) {
+    if has(CONSUMER) || (distance <= HEADING && has(PROSE)) {
         return Some(Owner::Other);
     }
     if has(OUTPUT) && is_below_kafka {
