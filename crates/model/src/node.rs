@@ -30,7 +30,6 @@ use reading::properties::Properties;
 use reading::sort::Order as _;
 use reading::source::{FileId, Span};
 use reading::text::{Extent, Slice, Slices, Text};
-use reading::words::ends_with_any;
 
 /// What is known about a key of a node. This is the only way to look up a key.
 #[derive(Debug, Clone, Copy)]
@@ -421,12 +420,7 @@ impl Node {
             return false;
         }
         match &self.entry {
-            // Bitnami's scripts run the command in `…_COMMAND` and use its output.
-            Some(entry) => {
-                entry.complete
-                    && entry.pristine
-                    && !entry.rest.iter().any(|v| ends_with_any(v.name.as_str(), &["_COMMAND"]))
-            }
+            Some(entry) => entry.complete && entry.pristine,
             // Without the image's entrypoint, a file has all settings.
             None => {
                 self.process.is_none()

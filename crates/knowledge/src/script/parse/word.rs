@@ -42,7 +42,9 @@ impl Parser<'_, '_, '_> {
         let has_list =
             unquoted.split_once('{').is_some_and(|(_, rest)| rest.contains(',') || rest.contains(".."));
         let text = draft.text.as_str();
-        if has_list || unquoted.starts_with('~') || unquoted.contains(['*', '?']) && !text.contains('=') {
+        // The `*` of `${HOSTNAME##*-}` is no longer in the expanded text.
+        let has_glob = unquoted.contains(['*', '?']) && text.contains(['*', '?']) && !text.contains('=');
+        if has_list || unquoted.starts_with('~') || has_glob {
             let known = text.find(['{', '*', '?', '~']).unwrap_or(text.len());
             draft.text = draft.text.slice().range(0..known).to_text();
             draft.text.push_hole(self.span(draft.start, self.at));

@@ -302,7 +302,9 @@ pub(super) fn unreplaced(container: &Value) -> Vec<(Span, String)> {
     let is_all = !container.has("envFrom") && !names.iter().any(|name| substitution::is_in(name.as_str()));
     let script = LazyCell::new(|| workload::script(container));
 
-    let values = variables.iter().filter_map(|v| v.text("name").zip(v.text("value")));
+    // A shell runs the value of a variable such as Bitnami's `KAFKA_NODE_ID_COMMAND`.
+    let values = variables.iter().filter(|v| !v.str("name").ends_with("_COMMAND"));
+    let values = values.filter_map(|v| v.text("name").zip(v.text("value")));
     for (own, value) in
         values.filter(|(own, value)| value.as_str().contains('$') && !script.mentions(own.as_str()))
     {
