@@ -154,6 +154,12 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
     {
         return None;
     }
+    if matches!(first.route, Route::Nobody)
+        && let Some(other) = cx.model.claimed(host).first().and_then(|at| cx.model.node(*at))
+        && let Some(finding) = name_of_other_project(cx, first, other)
+    {
+        return Some(finding);
+    }
     let port = asked.rsplit_once(':').map_or("", |(_, port)| port);
     let listens_there = |node: &Node| {
         node.listeners().is_some_and(|(_, all)| all.iter().any(|one| one.port_text.as_str() == port))
@@ -184,7 +190,8 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
 /// The name of a broker in another Compose project, although the program's own project has one. It was copied from there.
 fn name_of_other_project(cx: &OneCluster<'_>, connection: &Connection<'_>, other: &Node) -> Option<Finding> {
     let Place::Container(at) = connection.place else { return None };
-    if other.process?.deployment == at.deployment || cx.model.platform(other.process).has_flat_network() {
+    let is_pod = |at: ProcessRef| cx.model.platform(at).has_flat_network();
+    if other.process?.deployment == at.deployment || is_pod(other.process?) || is_pod(at) {
         return None;
     }
 
