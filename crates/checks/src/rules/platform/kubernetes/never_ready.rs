@@ -3,7 +3,9 @@
 use crate::base::faults::hidden_name::finding;
 use crate::base::finding::advice::{NewProbe, OldTest, ProbeChange};
 use crate::base::lookups::health_target::{asked, deciding, tool};
+use crate::base::platform::kubernetes::service_names::ordinary_service_in;
 use crate::base::prelude::*;
+use crate::base::wording::command::{explained, kubectl, object_name};
 use knowledge::kafka::address::{is_loopback, is_name_of_service};
 use knowledge::kafka::voter::Voters;
 use model::connections::{Route, on_port};
@@ -12,9 +14,9 @@ use model::{Pod, Service};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(pod) = cx.model.pod(cx.node) else { return };
-    out.extend(
-        behind_headless(cx, pod).or_else(|| through_service(cx, pod)).or_else(|| asks_own_service(cx, pod)),
-    );
+    let checks =
+        [behind_headless, below_ordinary_service, through_service, through_own_services, asks_own_service];
+    out.extend(checks.iter().find_map(|check| check(cx, pod)));
     out.extend(one_by_one(cx, pod));
 }
 
@@ -23,8 +25,8 @@ fn ready_only_services<'m>(cx: &OneNode<'m>) -> impl Iterator<Item = &'m Service
     all.map(|service| &**service).filter(|service| service.is_ready_only)
 }
 
-fn readiness_test<'m>(cx: &OneNode<'m>) -> Option<Test<'m>> {
-    let checks = health_checks(cx.model, cx.node.process);
+fn readiness_test<'m>(cx: &Context<'m>, node: &Node) -> Option<Test<'m>> {
+    let checks = health_checks(cx.model, node.process);
     Some(checks.iter().find(|check| check.kind == CheckKind::Readiness)?.test)
 }
 
@@ -34,9 +36,37 @@ fn voters_of_controller(node: &Node) -> Option<Voters<'_>> {
 }
 
 /// Newer brokers open their ports once they have reached an elected controller.
-fn opens_after_election(node: &Node, port: &Text) -> bool {
-    let is_of_broker = port.number().is_some_and(|port| matches!(on_port(node, port), Route::Broker(_)));
+fn opens_after_election(node: &Node, port: Option<u16>) -> bool {
+    let is_of_broker = port.is_some_and(|port| matches!(on_port(node, port), Route::Broker(_)));
     is_of_broker && node.versions.within(VersionSet::since((3, 6, 0)))
+}
+
+/// Whether the node's readiness probe only succeeds once its broker has reached an elected controller.
+fn waits_for_broker(cx: &Context<'_>, node: &Node) -> bool {
+    match readiness_test(cx, node) {
+        Some(Test::Connect(port)) => opens_after_election(node, port.number()),
+        Some(Test::Run(test, _)) => {
+            let mut words = test.words.iter().map(Text::as_str);
+            let runs_tool = node.broker_listeners().is_some_and(|listeners| !listeners.is_empty())
+                && words.clone().any(|word| word.contains("--bootstrap-server"));
+            // `nc -z localhost 9092` or `</dev/tcp/localhost/9092`
+            let names_port = |word: &str| {
+                word.split(|sign: char| !sign.is_ascii_digit())
+                    .any(|number| opens_after_election(node, number.parse().ok()))
+            };
+            runs_tool || words.any(names_port)
+        }
+        Some(Test::Get(_)) | None => false,
+    }
+}
+
+/// Whether `host` is the full name of the only voter's pod, which that pod has in its hosts file.
+fn is_only_voter(pod: &Pod, voters: &Voters<'_>, host: &str) -> bool {
+    let is_own = pod
+        .set
+        .as_ref()
+        .is_some_and(|set| host.starts_with(&format!("{}-{}.{}.", set.name, set.first, set.service)));
+    is_own && host.contains(".svc.") && voters.iter().count() == 1
 }
 
 /// A headless Service only has the names of pods that are ready, and a node is not ready before it has reached the voters.
@@ -49,17 +79,12 @@ fn behind_headless(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     };
     let (voter, service) = voters.iter().find_map(|v| Some((v, hidden(v.host()?)?)))?;
     let host = voter.host()?;
-    // The hosts file of a pod has its own full name. And the controller's port is open before there is a leader.
-    let is_own = pod
-        .set
-        .as_ref()
-        .is_some_and(|set| host.starts_with(&format!("{}-{}.{}.", set.name, set.first, set.service)));
-    let is_alone = is_own && host.contains(".svc.") && voters.iter().count() == 1;
-    let asks_controller = match readiness_test(cx) {
+    // The controller's port is open before there is a leader.
+    let asks_controller = match readiness_test(cx, node) {
         Some(Test::Connect(port)) => port.as_str() == voter.address.port.as_str(),
         _ => false,
     };
-    if is_alone || asks_controller {
+    if is_only_voter(pod, &voters, host) || asks_controller {
         return None;
     }
 
@@ -78,6 +103,43 @@ fn behind_headless(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     Some(finding)
 }
 
+/// At best, a Service that is not headless has the names of pods that are ready.
+fn below_ordinary_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
+    let (node, readiness) = (cx.node, pod.readiness?);
+    let voters = voters_of_controller(node)?;
+    let (voter, service) =
+        voters.iter().find_map(|voter| Some((voter, ordinary_service_in(cx, node, voter.host()?)?)))?;
+    if !service.is_ready_only || is_only_voter(pod, &voters, voter.host()?) || !waits_for_broker(cx, node) {
+        return None;
+    }
+
+    let name = &service.name;
+    let message = format!(
+        "the pod of {} never becomes ready: the voters are pod names below the Service {name}, which is not headless",
+        node.title()
+    );
+    let first_step = match service.is_public {
+        true => "Move the Service's `type` and node ports to a second Service for external clients. Then set",
+        false => "Set",
+    };
+    let kubectl = kubectl(node.process.and_then(|at| cx.model.namespace(at)));
+    let finding = Finding::at(Code::KL616, name.slice(), message)
+        .label("at best has DNS names for pods that are ready")
+        .related_value(voter.address.host, "a voter")
+        .related(readiness, "waits for the broker, which needs the voters")
+        .help(format!(
+            "{first_step} `clusterIP: None` and `publishNotReadyAddresses: true` in the spec of {name}. Otherwise \
+             the controllers cannot find each other, so the probe never succeeds."
+        ))
+        .advise(explained(format!(
+            "The clusterIP of an existing Service cannot be changed, so delete only the Service before you apply the \
+             files, which keeps the pods and their data: run `{kubectl} delete service {}`.",
+            object_name(name.as_str())
+        )))
+        .key("healthcheck");
+    Some(finding)
+}
+
 /// Any other Service refuses connections until a pod is ready, and a broker is not ready before it has reached its controller.
 fn through_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     let (node, readiness) = (cx.node, pod.readiness?);
@@ -91,15 +153,7 @@ fn through_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     let service =
         ready_only_services(cx).find(|s| !s.is_headless && is_name_of_service(host, s.name.as_str()))?;
 
-    let needs_broker = match readiness_test(cx)? {
-        Test::Connect(port) => opens_after_election(node, port),
-        Test::Run(test, _) => {
-            !node.broker_listeners()?.is_empty()
-                && test.words.iter().any(|word| word.as_str().contains("--bootstrap-server"))
-        }
-        Test::Get(_) => false,
-    };
-    if knows_itself(cx, pod, host) || !needs_broker {
+    if knows_itself(cx, pod, host) || !waits_for_broker(cx, node) {
         return None;
     }
 
@@ -116,10 +170,49 @@ fn through_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     Some(finding)
 }
 
+/// With one Service for each voter, no controller reaches another one if all of them wait for their brokers.
+fn through_own_services(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
+    let (node, readiness) = (cx.node, pod.readiness?);
+    let voters = voters_of_controller(node)?;
+    let own = voters.get(node.id()?)?;
+    let service = closed_service(cx, own.host()?)?;
+    let is_closed = |host: Option<&str>| host.and_then(|host| closed_service(cx, host)).is_some();
+    if voters.len() < 2 || !voters.iter().all(|voter| is_closed(voter.host())) {
+        return None;
+    }
+
+    let message = format!(
+        "the pod of {} never becomes ready: each voter address is a Service that only routes to ready pods",
+        node.title()
+    );
+    let finding = Finding::at(Code::KL616, service.name.slice(), message)
+        .label("refuses connections until its pod is ready")
+        .related_value(own.address.host, "the voter")
+        .related(readiness, "waits for the broker, which needs the voters")
+        .help(
+            "Set `publishNotReadyAddresses: true` in the Service of each voter. Otherwise the controllers cannot \
+             reach each other, so the probes never succeed.",
+        )
+        .key("healthcheck");
+    Some(finding)
+}
+
+/// The Service called `host`, if it only routes to ready pods, and its pod is not ready before a controller is elected.
+fn closed_service<'m>(cx: &OneNode<'m>, host: &str) -> Option<&'m Service> {
+    let target = match cx.model.resolve(cx.node, host) {
+        Resolved::Own => cx.node,
+        Resolved::Node(node) => node,
+        _ => return None,
+    };
+    let mut services = cx.model.pod(target)?.services.iter();
+    let service = services.find(|service| is_name_of_service(host, service.name.as_str()))?;
+    (service.is_final && service.is_ready_only && waits_for_broker(cx, target)).then_some(&**service)
+}
+
 /// A tool in the readiness probe that asks the Service of its own pods, or is sent there.
 fn asks_own_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     let node = cx.node;
-    let Test::Run(words, script) = readiness_test(cx)? else { return None };
+    let Test::Run(words, script) = readiness_test(cx, node)? else { return None };
     let command = deciding(words, script)?;
     let [asked] = asked(command)?.try_into().ok()?;
     let goes_on = tool(command) == Some("kafka-topics") && is_loopback(asked.host) && !pod.may_change(node);
@@ -162,7 +255,7 @@ fn one_by_one(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     let count = pod.count.as_ref()?;
     let is_several = count.as_str().trim().parse::<usize>().is_ok_and(|count| count > 1);
     let voters = voters_of_controller(node)?;
-    if !is_several || voters.len() < 2 || !opens_after_election(node, port) {
+    if !is_several || voters.len() < 2 || !opens_after_election(node, port.number()) {
         return None;
     }
 
