@@ -2,6 +2,9 @@
 //!
 //! Source: `kafka-versions.yaml` and `CHANGELOG.md` at each tag of strimzi/strimzi-kafka-operator.
 
+/// The label with which a pool, a topic or a user names its cluster.
+pub const CLUSTER_LABEL: &str = "strimzi.io/cluster";
+
 /// A release of the operator.
 #[derive(Debug, Clone, Copy)]
 pub struct Release {

@@ -12,6 +12,31 @@ pub struct StrimziDetails {
     pub storage_gaps: Vec<StorageGap>,
     /// It has the annotation without which a cluster with ZooKeeper ignores its pools.
     pub enables_pools: bool,
+    /// The pools without which the cluster has no controllers or no brokers, and that it does not get.
+    pub lost_pools: Vec<LostPool>,
+}
+
+/// A node pool that is in the files, but does not become a part of its cluster.
+#[derive(Debug)]
+pub struct LostPool {
+    /// The name of the pool.
+    pub name: Text,
+    /// What the files lack.
+    pub omission: Omission,
+}
+
+/// Why a cluster does not get a pool.
+#[derive(Debug)]
+pub enum Omission {
+    /// The pool has no label `strimzi.io/cluster`.
+    Label,
+    /// The kustomization that lists the cluster does not list the pool.
+    Resource {
+        /// The entry that `resources` lacks.
+        path: String,
+        /// The entry for the file of the cluster.
+        after: Text,
+    },
 }
 
 /// The `configuration` of a listener.

@@ -7,6 +7,7 @@ use super::index::{Applied, Index};
 use super::references::{Context, References};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
+use knowledge::strimzi::CLUSTER_LABEL;
 use model::inputs::{Content, Part, Parts, Takes};
 use model::subject::Subject;
 
@@ -162,7 +163,7 @@ pub(super) fn managed(index: &Index<'_>) -> HashMap<Span, Part> {
 
     let mut found: HashMap<Span, Parts> = HashMap::default();
     for one in index.all.iter().filter(|one| MANAGED.contains(&one.object.kind.as_str())) {
-        let label = one.root.at("metadata.labels").get("strimzi.io/cluster").as_str();
+        let label = one.root.at("metadata.labels").get(CLUSTER_LABEL).as_str();
         let named =
             [label, one.root.str("spec.kafkaClusterRef.name")].into_iter().find(|name| !name.is_empty());
         let near = || path::upwards(one.folder).find_map(|folder| in_folder.get(folder).copied());

@@ -121,7 +121,7 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         Form::Resource(kind) if kind == "KafkaNodePool" => unread(
             "kind",
             "this KafkaNodePool was not checked, because kraftlint could not match it to a Kafka resource",
-            "Check it together with the Kafka resource named in its strimzi.io/cluster label.".into(),
+            "Check it together with its Kafka resource, whose name must be in a strimzi.io/cluster label in the pool's manifest.".into(),
         ),
         Form::Resource(kind) if matches!(kind.as_str(), "ScaledObject" | "ScaledJob") => unread(
             "kind",

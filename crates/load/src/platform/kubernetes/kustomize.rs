@@ -10,6 +10,7 @@ use crate::shared::prelude::*;
 use crate::shared::signs::names_server;
 use crate::shared::value::Value;
 use knowledge::neighbour;
+use knowledge::strimzi::CLUSTER_LABEL;
 use reading::source::Content;
 use reading::yaml;
 
@@ -51,8 +52,12 @@ const OF_FLUX: [&str; 9] = [
 pub(crate) struct Overlay {
     /// Its folder; `None` for a resource of Flux or Argo CD.
     pub(crate) folder: Option<String>,
+    /// The entries of its own `resources`, as they are written.
+    pub(super) resources: Vec<Text>,
     pub(super) namespace: Option<String>,
     pub(super) adds_labels: bool,
+    /// It may give resources the label `strimzi.io/cluster`.
+    pub(super) names_cluster_label: bool,
     pub(super) adds_annotations: bool,
     /// It replaces each `${NAME}`.
     pub(super) substitutes: bool,
@@ -160,6 +165,7 @@ impl Overlay {
             overlay.patch_files.extend(part.patch_files);
             overlay.renames = overlay.renames.or(part.renames);
             overlay.adds_labels |= part.adds_labels;
+            overlay.names_cluster_label |= part.names_cluster_label;
             overlay.adds_annotations |= part.adds_annotations;
             overlay.is_open |= part.is_open || part.namespace.is_some();
             overlay.may_change_kafka |= part.may_change_kafka;
@@ -211,12 +217,14 @@ impl Overlay {
         let generators = if are_all(&[&GENERATING]) { keys.items("configMapGenerator") } else { &[] };
         Overlay {
             folder: folder.map(str::to_owned),
+            resources: keys.texts("resources"),
             namespace: keys.text("namespace").map(|name| name.as_str().to_owned()),
             adds_labels: keys.has("commonLabels")
                 || keys
                     .items("labels")
                     .iter()
                     .any(|one| one.is_true("includeSelectors") || one.is_true("includeTemplates")),
+            names_cluster_label: keys.walk().any(|(key, _)| key == CLUSTER_LABEL),
             adds_annotations: keys.has("commonAnnotations") || keys.has("commonMetadata"),
             substitutes: keys.has("postBuild"),
             renames: ["namePrefix", "nameSuffix", "helmCharts"].iter().find_map(|key| keys.span(key)),

@@ -45,6 +45,7 @@ use std::cell::LazyCell;
 use super::builds::{Builds, ByFolder, own_images};
 use crate::shared::prelude::*;
 use applied::releases::Releases;
+use applied::without_kustomize::OtherAppliers;
 use charts::Charts;
 use commands::Commands;
 use groups::Everywhere;
@@ -137,7 +138,8 @@ pub(crate) fn read(
         deployed.push((at, group));
     }
     Inferred::of_mut(model).guessed_releases.clone_from(&rendered.guessed_names);
-    operators::add(&deployed, model, &mut left_out);
+    let others = OtherAppliers::new(reader, &ways, !Applied::of(model).open_deployers.is_empty());
+    operators::add(&deployed, &others, model, &mut left_out);
     reader.log.unread.append(&mut unread);
     reader.log.left_out.append(&mut left_out);
     let clusters = model.deployments.iter_mut().flat_map(|deployment| match &mut deployment.platform {

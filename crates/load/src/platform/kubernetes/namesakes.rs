@@ -5,6 +5,7 @@ use super::objects::Object;
 use super::substitution::is_plain;
 use super::uses::Uses;
 use crate::shared::prelude::*;
+use knowledge::strimzi::CLUSTER_LABEL;
 use model::InvalidObject;
 
 /// The objects of a group that replace an earlier one.
@@ -67,7 +68,7 @@ fn is_listed(group: &Group<'_>, object: &Object) -> bool {
 
 /// Do they belong to two clusters of Strimzi that run side by side? Those of two stages do not.
 fn are_for_two_clusters<'m>(group: &Group<'m>, first: &'m Object, second: &'m Object) -> bool {
-    let cluster = |object: &'m Object| object.root.at("metadata.labels").get("strimzi.io/cluster").as_str();
+    let cluster = |object: &'m Object| object.root.at("metadata.labels").get(CLUSTER_LABEL).as_str();
     let runs_here = |object: &'m Object| {
         let file = path::file_name(group.all.reader.sources.name(object.file()));
         let mut words = file.split(['-', '_', '.']).chain(cluster(object).split('-'));

@@ -10,3 +10,4 @@ mod starts;
 pub(super) mod targets;
 pub(super) mod unread_charts;
 pub(super) mod ways;
+pub(super) mod without_kustomize;

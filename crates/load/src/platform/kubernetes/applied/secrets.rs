@@ -3,6 +3,7 @@
 use super::super::objects::{Object, Objects};
 use super::super::operators::kinds;
 use crate::shared::prelude::*;
+use knowledge::strimzi::CLUSTER_LABEL;
 use model::applied::{Applied, Location, SecretSource, SecretUse};
 
 pub(crate) fn add(sources: &Sources, objects: &Objects, applied: &mut Applied) {
@@ -16,7 +17,7 @@ pub(crate) fn add(sources: &Sources, objects: &Objects, applied: &mut Applied) {
 
         if let Some(name) = made_by(object) {
             let login = object.root.text("spec.authentication.type");
-            let cluster = object.root.at("metadata.labels").get("strimzi.io/cluster").as_str().to_owned();
+            let cluster = object.root.at("metadata.labels").get(CLUSTER_LABEL).as_str().to_owned();
             applied.secrets.entry(name.to_owned()).or_default().push(SecretSource {
                 location,
                 login,

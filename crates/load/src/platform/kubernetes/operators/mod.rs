@@ -3,6 +3,7 @@
 mod confluent;
 mod kept_ids;
 pub(super) mod kinds;
+mod lost_pools;
 mod members;
 mod programs;
 pub(crate) mod release;
@@ -14,6 +15,7 @@ mod strimzi_nodes;
 mod strimzi_pools;
 mod topics;
 
+use super::applied::without_kustomize::OtherAppliers;
 use super::groups::Group;
 use super::objects::Object;
 use crate::shared::prelude::*;
@@ -23,7 +25,12 @@ use reading::container::Gap;
 use resource::Found;
 
 /// Adds the nodes, topics and clients of all resources. Each group comes with its deployment.
-pub(super) fn add(groups: &[(DeploymentRef, &Group<'_>)], model: &mut Model, left_out: &mut Vec<Gap>) {
+pub(super) fn add(
+    groups: &[(DeploymentRef, &Group<'_>)],
+    others: &OtherAppliers<'_>,
+    model: &mut Model,
+    left_out: &mut Vec<Gap>,
+) {
     let of = |is_its: fn(&Object) -> bool| -> Vec<Found<'_>> {
         let own =
             groups.iter().flat_map(|(at, group)| group.own.iter().map(move |object| (*at, *group, *object)));
@@ -32,7 +39,7 @@ pub(super) fn add(groups: &[(DeploymentRef, &Group<'_>)], model: &mut Model, lef
             .collect()
     };
     let mut members = Members::new(model, left_out);
-    strimzi_nodes::add(&of(kinds::is_for_strimzi), &mut members);
+    strimzi_nodes::add(&of(kinds::is_for_strimzi), others, &mut members);
     confluent::add(&of(kinds::is_for_confluent), &mut members);
     programs::add(&of(kinds::is_resource), model);
 }

@@ -12,6 +12,7 @@ use crate::shared::value::{MISSING, Value};
 use knowledge::kafka::catalog::Scope;
 use knowledge::neighbour::clients::ClientSetting;
 use knowledge::neighbour::topic_keys::topic_of_connector;
+use knowledge::strimzi::CLUSTER_LABEL;
 use model::{ClientKind, Instance, Networking, Phase, Workload};
 use reading::jinja;
 
@@ -28,7 +29,7 @@ pub(super) fn add(resources: &[Found<'_>], model: &mut Model) {
         let sides = match found.object.kind.as_str() {
             "KafkaConnect" | "Connect" => vec![worker(spec)],
             "KafkaConnector" => {
-                let name = found.object.root.at("metadata.labels").get("strimzi.io/cluster").as_str();
+                let name = found.object.root.at("metadata.labels").get(CLUSTER_LABEL).as_str();
                 Vec::from_iter(connector(found, spec.get("config"), &of_strimzi, name))
             }
             "Connector" => {

@@ -11,6 +11,7 @@ use super::resource::settings;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::schema;
+use knowledge::strimzi::CLUSTER_LABEL;
 use model::{
     Pool, Strimzi, StrimziCluster, StrimziConnector, StrimziListener, StrimziMirror, StrimziWorker,
     TopicOrUser,
@@ -51,7 +52,7 @@ impl<'m> Resource<'m> {
 
     /// The name of the resource that it belongs to.
     fn owner(&self) -> Option<Text> {
-        self.root.at("metadata.labels").get("strimzi.io/cluster").scalar().cloned()
+        self.root.at("metadata.labels").get(CLUSTER_LABEL).scalar().cloned()
     }
 
     fn annotation(&self, name: &str) -> Option<&Text> {

@@ -4,7 +4,9 @@
 
 use std::sync::Arc;
 
+use super::super::applied::without_kustomize::OtherAppliers;
 use super::kept_ids::{KeptIds, Running};
+use super::lost_pools;
 use super::members::{Members, Pod, Settings, protocol};
 use super::resource::{Found, Named};
 use super::strimzi::Resource;
@@ -15,6 +17,7 @@ use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::strimzi::Release;
 use model::applied::Applied;
+use model::strimzi_details::StrimziDetails;
 use model::{Operator, Platform, Pool, StrimziCluster};
 use reading::text::HOLE;
 
@@ -22,12 +25,14 @@ const CONTROL_PLANE: &str = "CONTROLPLANE-9090";
 const REPLICATION: &str = "REPLICATION-9091";
 
 /// Adds the clusters among the `resources`, with their nodes and topics.
-pub(super) fn add(resources: &[Found<'_>], members: &mut Members<'_>) {
+pub(super) fn add(resources: &[Found<'_>], others: &OtherAppliers<'_>, members: &mut Members<'_>) {
     let clusters = Named::new(resources, "Kafka");
     let running =
         Running::new(resources.first().and_then(|one| Some(one.group.all.reader.options.earlier?.model)));
     let mut firsts = Vec::new();
-    for (found, mut pools) in clusters.all.iter().zip(strimzi_pools::assign(resources, &clusters)) {
+    let pools = strimzi_pools::assign(resources, &clusters);
+    let unlabelled = lost_pools::unlabelled(resources, &clusters);
+    for ((found, mut pools), unlabelled) in clusters.all.iter().zip(pools).zip(unlabelled) {
         let resource = Resource::new(found.group, found.object);
         let mut cluster = resource.cluster(found.name.clone());
         if pools.all.is_empty()
@@ -41,7 +46,9 @@ pub(super) fn add(resources: &[Found<'_>], members: &mut Members<'_>) {
         let pods = Maker::new(found, &cluster).pods(&pools, &running.ids(found), members);
         cluster.node = members.add(Operator::Strimzi, found, pods, !pools.is_open);
         firsts.push(cluster.node);
-        strimzi_details::read(found, &pools).add_to(members.model, cluster.node);
+        let lost_pools = lost_pools::find(found, &pools, &unlabelled, others);
+        StrimziDetails { lost_pools, ..strimzi_details::read(found, &pools) }
+            .add_to(members.model, cluster.node);
         if cluster.is_patched && keeps_version(found) {
             Applied::of_mut(members.model).settled_versions.insert(cluster.name.span());
         }

@@ -10,6 +10,7 @@ use super::resource::{Found, Named};
 use super::strimzi::Resource;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
+use knowledge::strimzi::CLUSTER_LABEL;
 use model::Pool;
 
 /// The pools of one cluster, each with its resource.
@@ -69,7 +70,7 @@ fn can_use(cluster: &Found<'_>, has_controllers: bool) -> bool {
 
 /// The name of the cluster that a resource belongs to.
 pub(super) fn label<'m>(resource: &Found<'m>) -> &'m str {
-    resource.object.root.at("metadata.labels").get("strimzi.io/cluster").as_str()
+    resource.object.root.at("metadata.labels").get(CLUSTER_LABEL).as_str()
 }
 
 /// How many pods a pool has, if that is certain.

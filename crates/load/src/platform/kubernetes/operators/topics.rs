@@ -3,6 +3,7 @@
 use super::super::fixed;
 use super::resource::{Found, settings};
 use crate::shared::prelude::*;
+use knowledge::strimzi::CLUSTER_LABEL;
 use model::{ObjectName, Operator, Topic, TopicResource};
 
 /// Adds one. `owner` is the first node of its cluster, if that is in the files.
@@ -35,7 +36,7 @@ fn resource(found: &Found<'_>, operator: Operator, owner: Option<NodeRef>) -> To
         Operator::Confluent => ("name", "partitionCount", "configs"),
     };
     let cluster = match operator {
-        Operator::Strimzi => root.at("metadata.labels").get("strimzi.io/cluster").scalar().cloned(),
+        Operator::Strimzi => root.at("metadata.labels").get(CLUSTER_LABEL).scalar().cloned(),
         Operator::Confluent => spec.text("kafkaClusterRef.name"),
     };
 

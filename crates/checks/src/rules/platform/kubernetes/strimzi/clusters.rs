@@ -65,13 +65,18 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         if !is_patched {
             found.extend(several_disks(cluster, pools, versions));
         }
-        found.extend(without_role(cluster, pools));
-        if !has_unknown_size {
+        let details = StrimziDetails::of(cx.model, cluster.node);
+        // `lost_pool` reports the pool that has the missing role.
+        let has_all_pools = details.is_none_or(|details| details.lost_pools.is_empty());
+        if has_all_pools {
+            found.extend(without_role(cluster, pools));
+        }
+        if has_all_pools && !has_unknown_size {
             found.extend(role_without_replicas(cluster, pools));
         }
         found.extend(stray_pool(cx, cluster, pools));
         found.extend(unknown_mode(cluster));
-        if StrimziDetails::of(cx.model, cluster.node).is_some_and(|details| details.enables_pools) {
+        if details.is_some_and(|details| details.enables_pools) {
             found.extend(controllers_with_zookeeper(cluster, pools));
         }
         found.extend(without_annotations(cluster, pools, versions));

@@ -5,6 +5,7 @@ mod clients;
 mod clusters;
 mod connector_without_worker;
 mod invalid_listener;
+mod lost_pool;
 mod pool_storage;
 mod resources;
 mod shared_group;
@@ -19,6 +20,7 @@ pub(crate) const CHECKS: &[Check] = &[
     operator(users::check, &[KL705, KL719]),
     operator(connector_without_worker::check, &[KL633]),
     operator(clusters::check, &[KL303, KL310, KL311, KL631, KL632, KL721, KL812]),
+    operator(lost_pool::check, &[KL632]),
     operator(pool_storage::check, &[KL632]),
     operator(broker_entries::check, &[KL631]),
     operator(stray_resource::check, &[KL631]),

@@ -1,0 +1,51 @@
+//! KL632: a node pool that its cluster needs, but never gets.
+
+use super::resources::clusters;
+use crate::base::prelude::*;
+use knowledge::strimzi::CLUSTER_LABEL;
+use model::StrimziCluster;
+use model::strimzi_details::{LostPool, Omission, StrimziDetails};
+
+pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for cluster in clusters(cx) {
+        let Some(details) = StrimziDetails::of(cx.model, cluster.node) else { continue };
+        for LostPool { name, omission } in &details.lost_pools {
+            let finding = match omission {
+                Omission::Label => without_label(name, cluster),
+                Omission::Resource { path, after } => not_listed(name, &cluster.name, path, after),
+            };
+            out.push(cx.about(cx.model.node(cluster.node), finding));
+        }
+    }
+}
+
+fn without_label(pool: &Text, owner: &StrimziCluster) -> Finding {
+    let cluster = &owner.name;
+    let message =
+        format!("the node pool {pool} has no label {CLUSTER_LABEL}, so {cluster} does not get its nodes");
+    let finding = Finding::at(Code::KL632, pool.slice(), message)
+        .label("belongs to no cluster")
+        .related_text(cluster, "needs this pool")
+        .help(format!(
+            "Add `{CLUSTER_LABEL}: {cluster}` to the pool's metadata.labels. Strimzi finds the pools of a cluster \
+             by this label, and creates no pods until it has both controllers and brokers."
+        ));
+    match owner.pools.first() {
+        // Baselines know this problem as a role that the other pools lack.
+        Some(first) => finding.key("roles").fingerprinted_in(first.name.file()),
+        None => finding.key(format!("{pool} {CLUSTER_LABEL}")),
+    }
+}
+
+fn not_listed(pool: &Text, cluster: &Text, path: &str, after: &Text) -> Finding {
+    let message = format!("this kustomization deploys the cluster {cluster}, but not its node pool {pool}");
+    Finding::at(Code::KL632, after.slice(), message)
+        .label(format!("{path} is missing from this list"))
+        .related_text(pool, "not deployed")
+        .help(format!(
+            "Add `{path}` to `resources`, unless the pool is deployed from outside these files. Strimzi creates no \
+             pods until the cluster has both controllers and brokers."
+        ))
+        .precaution("If the cluster already runs, first make sure that this file matches its running pool.")
+        .key(format!("{pool} resources"))
+}

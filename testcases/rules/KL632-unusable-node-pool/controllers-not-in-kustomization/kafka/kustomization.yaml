@@ -1,0 +1,3 @@
+resources:
+  - cluster.yaml
+  - pools/brokers.yaml

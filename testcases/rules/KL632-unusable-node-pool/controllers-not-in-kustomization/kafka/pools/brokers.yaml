@@ -1,0 +1,10 @@
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaNodePool
+metadata:
+  name: brokers
+  labels:
+    strimzi.io/cluster: billing
+spec:
+  replicas: 3
+  roles: [broker]
+  storage: {type: persistent-claim, size: 10Gi}

@@ -1,0 +1,6 @@
+resources:
+  - cluster.yaml
+  - nodes.yaml
+labels:
+  - pairs:
+      strimzi.io/cluster: billing

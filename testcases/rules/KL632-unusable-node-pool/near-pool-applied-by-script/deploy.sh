@@ -1,0 +1,4 @@
+#!/bin/sh
+kubectl apply -k kafka
+kubectl apply \
+  -f kafka/pools/

@@ -1,0 +1,4 @@
+resources:
+  - ../kafka
+components:
+  - ../kafka/pools
