@@ -133,7 +133,7 @@ fn below_ordinary_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
         ))
         .advise(explained(format!(
             "The clusterIP of an existing Service cannot be changed, so delete only the Service before you apply the \
-             files, which keeps the pods and their data: run `{kubectl} delete service {}`.",
+             files, which keeps the pods and their data: run `{kubectl} delete service/{}`.",
             object_name(name.as_str())
         )))
         .key("healthcheck");
