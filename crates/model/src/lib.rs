@@ -106,6 +106,7 @@ pub use kubernetes::invalid::{Flaw, InvalidField, InvalidObject};
 pub use kubernetes::network_policy::{Labels, NetworkPolicy, Peer, Rule};
 pub use kubernetes::operator::{Member, Operator};
 pub use kubernetes::pod::{MissingKey, Pod, PodCommand, StatefulSet};
+pub use kubernetes::pod_names::ordinary_service_in;
 pub use kubernetes::resources::Resources;
 pub use kubernetes::service::{Service, ServiceLink, ServicePort};
 pub use kubernetes::strimzi::{

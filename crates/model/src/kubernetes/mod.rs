@@ -9,6 +9,7 @@ pub(crate) mod lookup;
 pub(crate) mod network_policy;
 pub(crate) mod operator;
 pub(crate) mod pod;
+pub(crate) mod pod_names;
 pub(crate) mod resources;
 pub(crate) mod service;
 pub(crate) mod strimzi;

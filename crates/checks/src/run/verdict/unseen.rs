@@ -4,7 +4,6 @@ use super::roster::{Roster, may_be_broker};
 use super::wiring::{State, Wire};
 use crate::base::lookups::{formats, founders};
 use crate::base::outcome::{SERVERS, VOTERS};
-use crate::base::platform::kubernetes::service_names::ordinary_service_in;
 use crate::base::prelude::*;
 use crate::base::report::{Answer, FoundingCheck, Reason, Status};
 use crate::base::wording::supply::{self, is_left_to_operator};
@@ -159,7 +158,7 @@ pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'stati
     if open(answers, FoundingCheck::ControllerPort).is_some() {
         conditions.push("the controller port is open to all nodes");
     }
-    if roster.controllers().any(|node| has_voters_below_ordinary_service(roster.cx, node)) {
+    if roster.controllers().any(|node| has_voters_below_ordinary_service(roster.cx.model, node)) {
         conditions.push(
             "the DNS of Kubernetes has pod names below a Service that is not headless, as CoreDNS does",
         );
@@ -177,9 +176,12 @@ pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'stati
     conditions
 }
 
-fn has_voters_below_ordinary_service(cx: &Context<'_>, node: &Node) -> bool {
+fn has_voters_below_ordinary_service(model: &Model, node: &Node) -> bool {
     let Some((_, voters)) = node.voters().filter(|(_, voters)| voters.len() > 1) else { return false };
-    voters.iter().filter_map(|voter| voter.host()).any(|host| ordinary_service_in(cx, node, host).is_some())
+    voters
+        .iter()
+        .filter_map(|voter| voter.host())
+        .any(|host| model::ordinary_service_in(model, node, host).is_some())
 }
 
 fn has_value_of_example(model: &Model, node: &Node) -> bool {

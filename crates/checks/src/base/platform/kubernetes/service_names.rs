@@ -1,7 +1,7 @@
 //! The names that Services in Kubernetes may have.
 
 use crate::base::prelude::*;
-use model::{Deployed, Service};
+use model::Deployed;
 
 /// May a pod find something under this name?
 pub(crate) fn may_exist(cx: &Context<'_>, from: ProcessRef, name: &str) -> bool {
@@ -21,27 +21,6 @@ pub(crate) fn is_defined(cx: &Context<'_>, near: impl Deployed, name: &str) -> b
 /// The names that Services give to the pods of a node.
 pub(crate) fn names<'m>(cx: &Context<'m>, node: &Node) -> impl Iterator<Item = &'m str> + use<'m> {
     cx.process_of(node).into_iter().flat_map(|process| process.instance.aliases()).map(|alias| alias.as_str())
-}
-
-/// The Service in a pod's name such as `kafka-0.kafka`, if it is the StatefulSet's own, but is not headless.
-///
-/// Kubernetes only promises such names below a headless Service. CoreDNS also has them below others, and kube-dns does not.
-pub(crate) fn ordinary_service_in<'m>(cx: &Context<'m>, node: &Node, host: &str) -> Option<&'m Service> {
-    let set = cx.model.pod(node)?.set.as_ref()?;
-    let name = set.service.as_str();
-    let is_below_service = match *Vec::from_iter(host.split('.')) {
-        // This may also be one Service for each pod, in a namespace that is called like the StatefulSet's Service.
-        [pod, second] => second == name && !cx.model.has_service(pod),
-        [_, second, third] => second == name && third != "svc",
-        [_, second, _, "svc", ..] => second == name,
-        _ => false,
-    };
-    if !is_below_service || set.ordinal_in(host).is_none() {
-        return None;
-    }
-
-    let service = cx.model.pod(node)?.services.iter().find(|service| service.name.as_str() == name)?;
-    (service.is_final && !service.is_headless && !service.is_external).then_some(&**service)
 }
 
 /// If `host` has the name of one of the node's Services, but another namespace: that part of it, and the right one.

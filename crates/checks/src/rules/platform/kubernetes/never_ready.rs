@@ -3,14 +3,13 @@
 use crate::base::faults::hidden_name::finding;
 use crate::base::finding::advice::{NewProbe, OldTest, ProbeChange};
 use crate::base::lookups::health_target::{asked, deciding, tool};
-use crate::base::platform::kubernetes::service_names::ordinary_service_in;
 use crate::base::prelude::*;
 use crate::base::wording::command::{explained, kubectl, object_name};
 use knowledge::kafka::address::{is_loopback, is_name_of_service};
 use knowledge::kafka::voter::Voters;
 use model::connections::{Route, on_port};
 use model::health::{CheckKind, Test, health_checks};
-use model::{Pod, Service};
+use model::{Pod, Service, ordinary_service_in};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(pod) = cx.model.pod(cx.node) else { return };
@@ -108,7 +107,7 @@ fn below_ordinary_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     let (node, readiness) = (cx.node, pod.readiness?);
     let voters = voters_of_controller(node)?;
     let (voter, service) =
-        voters.iter().find_map(|voter| Some((voter, ordinary_service_in(cx, node, voter.host()?)?)))?;
+        voters.iter().find_map(|voter| Some((voter, ordinary_service_in(cx.model, node, voter.host()?)?)))?;
     if !service.is_ready_only || is_only_voter(pod, &voters, voter.host()?) || !waits_for_broker(cx, node) {
         return None;
     }
