@@ -158,6 +158,11 @@ pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'stati
     if open(answers, FoundingCheck::ControllerPort).is_some() {
         conditions.push("the controller port is open to all nodes");
     }
+    if roster.controllers().any(|node| has_voters_below_ordinary_service(roster.cx.model, node)) {
+        conditions.push(
+            "the DNS of Kubernetes has pod names below a Service that is not headless, as CoreDNS does",
+        );
+    }
 
     let mut brokers = roster.nodes.iter().filter(|node| node.is_broker());
     if brokers.clone().any(|broker| !is_known_to_answer(roster, broker)) {
@@ -169,6 +174,14 @@ pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'stati
         );
     }
     conditions
+}
+
+fn has_voters_below_ordinary_service(model: &Model, node: &Node) -> bool {
+    let Some((_, voters)) = node.voters().filter(|(_, voters)| voters.len() > 1) else { return false };
+    voters
+        .iter()
+        .filter_map(|voter| voter.host())
+        .any(|host| model::ordinary_service_in(model, node, host).is_some())
 }
 
 fn has_value_of_example(model: &Model, node: &Node) -> bool {
