@@ -15,7 +15,16 @@ const SIGNS: [&[&str]; 5] = [
     &[".properties", "perl ", "sed ", "yq "],
     &["chgrp", "chmod", "chown", "install -d", "install -o", "mkdir -m", "setfacl"],
     &["/etc/hosts", "cloudflared", "port-forward", "socat", "ssh "],
-    &["compose ", "docker cp", "docker run", "docker service", "network connect", "podman", "stack deploy"],
+    &[
+        "compose ",
+        "docker cp",
+        "docker run",
+        "docker service",
+        "network connect",
+        "podman",
+        "stack deploy",
+        "docker stack up",
+    ],
     &["add-controller", "kafka-configs", "kafka-topics", "keytool", "source ", "xargs"],
 ];
 const SIGNS_FOR_PODS: [&str; 4] = ["helm ", "kubectl", "kustomize ", "oc "];

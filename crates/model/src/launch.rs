@@ -2,8 +2,10 @@
 
 use std::sync::Arc;
 
+use reading::compose::ComposeOnly;
 use reading::hash::HashMap;
 use reading::source::Span;
+use reading::text::Text;
 
 /// What is known about the start of one project.
 #[derive(Debug, Default)]
@@ -54,13 +56,45 @@ pub struct Start {
 pub struct StackDeploy {
     /// The whole command.
     pub span: Span,
+    /// The word `deploy`.
+    pub verb: Span,
     /// The name of the stack, if all commands for the project agree on it. It may have holes.
     pub name: Option<String>,
     /// The command cannot be repeated by itself: it gets the output of another program, such as `docker compose config`,
     /// or its file is not parsed.
     pub needs_script: bool,
+    /// The command gets the files of this project, or Compose's output for them. Otherwise its script only mentions them.
+    pub is_certain: bool,
     /// Another command starts the same project with Compose, and not only for a test.
     pub is_also_for_compose: bool,
     /// Each use of a variable that the `.env` beside the project sets, if the command does not get that file's values.
     pub skipped_variables: Vec<(String, Span)>,
+    /// The parts of its files that the command rejects or misreads.
+    pub compose_only: Vec<ComposeOnly>,
+    /// The `docker compose config` whose output the command gets without any edit.
+    pub unedited_config: Option<Span>,
+    /// The options of services that Swarm ignores.
+    pub ignored: Vec<IgnoredOption>,
+}
+
+/// An option of a service that Swarm ignores.
+#[derive(Debug)]
+pub struct IgnoredOption {
+    /// The position of the service in its project.
+    pub process: usize,
+    /// Which option it is.
+    pub key: IgnoredKey,
+    /// Its value.
+    pub value: Text,
+}
+
+/// The key of an [`IgnoredOption`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum IgnoredKey {
+    /// `container_name`
+    ContainerName,
+    /// `ipv4_address`
+    Address,
+    /// `network_mode: host`
+    NetworkMode,
 }

@@ -76,9 +76,7 @@ pub fn spans_machines(model: &Model, cluster: &Cluster) -> bool {
 
 /// Kubernetes or Swarm chooses its machine.
 fn is_scheduled(model: &Model, node: &Node) -> bool {
-    model.is_pod(node)
-        || swarm::is_in_swarm(model, node)
-        || node.process.is_some_and(|at| swarm::deploy_command(model, at.deployment).is_some())
+    model.is_pod(node) || swarm::may_be_in_swarm(model, node)
 }
 
 /// The machine that an inventory or an env file gives it.

@@ -11,7 +11,7 @@ pub enum Stack {
     HostOfProject(DeploymentRef),
     /// The host's, but it is unknown which host that is.
     SomeHost,
-    /// The host with this name, as proved by a command in a script.
+    /// The host with this name, as proved by a command in a script or by a placement constraint of Swarm.
     Host(String),
     /// Another service's.
     Of(ProcessRef),

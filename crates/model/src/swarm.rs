@@ -1,12 +1,16 @@
 //! Whether a service runs in Docker Swarm.
 
+use crate::deployment::Process;
 use crate::inferred::Inferred;
+use crate::instance::Instance;
 use crate::launch::StackDeploy;
 use crate::node::Node;
 use crate::stage::Stages;
 use crate::table::{DeploymentRef, ProcessRef};
 use crate::tables::Model;
+use reading::compose::Network;
 use reading::source::Span;
+use reading::text::Text;
 
 /// The place that shows that a service runs in Swarm: a key that only Swarm uses, or else the command that deploys it.
 /// A command is no evidence if the project is also started with Compose.
@@ -32,4 +36,26 @@ pub fn has_virtual_address(model: &Model, node: &Node) -> bool {
     let starts = Stages::of(model).starts.get(&at.deployment);
     let mut unbalanced = starts.into_iter().flat_map(|starts| &starts.without_load_balancer);
     deploy_command(model, at.deployment).is_some() && !unbalanced.any(|name| name == service.name.as_str())
+}
+
+/// Whether the node runs in Swarm, even if Compose starts it as well.
+pub fn may_be_in_swarm(model: &Model, node: &Node) -> bool {
+    is_in_swarm(model, node) || node.process.is_some_and(|at| deploy_command(model, at.deployment).is_some())
+}
+
+/// The name of the network `host`, if the instance is attached to it. That is how a stack uses the network of its machines.
+pub fn host_network<'n>(networks: &'n [Network], instance: &Instance) -> Option<&'n Text> {
+    let attached =
+        networks.iter().filter(|network| instance.networks.iter().any(|key| key == network.name.as_str()));
+    attached.filter_map(|network| network.fixed_name.as_ref()).find(|name| name.known() == Some("host"))
+}
+
+/// The machine that the constraint `node.hostname == NAME` chooses for a service.
+pub fn pinned_host(service: &Process) -> Option<&str> {
+    let mut constraints =
+        service.other_options.iter().filter(|option| option.name == "deploy.placement.constraints");
+    constraints.find_map(|constraint| {
+        let (attribute, host) = constraint.value.known()?.split_once("==")?;
+        (attribute.trim() == "node.hostname").then_some(host.trim())
+    })
 }

@@ -11,6 +11,10 @@ pub(super) fn trials() -> Vec<Trial> {
     vec![
         trial("stacks::when .env counts", dotenv),
         trial("stacks::a finding says that .env was not read", skipped_variable),
+        trial("stacks::variables from the caller", variables_from_caller),
+        trial("stacks::a guide that starts Compose reads .env", compose_in_guide),
+        trial("stacks::what only Compose accepts", compose_only),
+        trial("stacks::the output of docker compose config", output_of_compose),
         trial("stacks::the commands of a plan", commands),
         trial("stacks::the command is in a justfile or a makefile", other_callers),
         trial("stacks::a new command restarts no service", added_command),
@@ -23,7 +27,7 @@ pub(super) fn trials() -> Vec<Trial> {
 fn dotenv(c: &mut Complaints) {
     let compose = cluster().replace("${ID3:-3}", "${ID3:-2}");
     let script = |lead: &str| format!("{lead}{DEPLOY}");
-    let rows: [(&str, String, Files<'_>, &str); 17] = [
+    let rows: [(&str, String, Files<'_>, &str); 22] = [
         ("deploy.sh", script(""), &[], "error"),
         ("deploy.sh", script(". ./.env\n"), &[], "error"),
         (
@@ -33,6 +37,11 @@ fn dotenv(c: &mut Complaints) {
             "error",
         ),
         ("Makefile", script("deploy:\n\t"), &[], "error"),
+        ("deploy.sh", DEPLOY.replace("deploy", "up"), &[], "error"),
+        ("deploy.sh", DEPLOY.replace("-c ", "-c="), &[], "error"),
+        ("deploy.sh", "docker stack deploy -c - shop < compose.yml".to_owned(), &[], "error"),
+        ("deploy.sh", "cat compose.yml | docker stack deploy -c - shop".to_owned(), &[], "error"),
+        ("deploy.sh", "envsubst < compose.yml | docker stack deploy -c - shop".to_owned(), &[], "error"),
         ("deploy.sh", script("set -a\n. ./.env\n"), &[], "none"),
         ("deploy.sh", script("export $(grep -v '^#' .env | xargs)\n"), &[], "none"),
         ("deploy.sh", script("env $(cat .env) "), &[], "none"),
@@ -71,6 +80,76 @@ fn skipped_variable(c: &mut Complaints) {
     let load = "set -a; . ./.env; set +a";
     c.has(&report("${ID3}", DEPLOY), &["warning[KL008]", load]);
     c.has(&report("${ID3}", &format!("{load}\n{DEPLOY}")), &["should form", "No problems found"]);
+}
+
+/// The default would repeat an id, and the value in `.env` is not for the stack.
+fn variables_from_caller(c: &mut Complaints) {
+    let compose = cluster().replace("${ID3:-3}", "${ID3:-2}");
+    let workflow = "on: push\njobs:\n  deploy:\n    steps:\n    - env: {ID3: '${{ vars.ID3 }}'}\n      run: ";
+    for (file, lead, expected) in [
+        ("deploy.sh", ": \"${ID3:?}\"\n", "none"),
+        ("deploy.sh", "[ -z \"$ID3\" ] && exit 1\n", "none"),
+        ("deploy.sh", "set -eu\nlogger \"$ID3\"\n", "none"),
+        ("Makefile", "ifndef ID3\n$(error no id)\nendif\ndeploy:\n\t", "none"),
+        (".github/workflows/deploy.yml", workflow, "none"),
+        ("deploy.sh", ": \"${OTHER:?}\"\n", "error"),
+        ("deploy.sh", "# : \"${ID3:?}\"\n", "error"),
+        ("deploy.sh", ". ./.env\n: \"${ID3:?}\"\n", "error"),
+    ] {
+        let folder =
+            written(&[("compose.yml", &compose), (".env", "ID3=3"), (file, &format!("{lead}{DEPLOY}"))]);
+        c.equal(lead, &expected, &severity(&folder, "KL101", &[]).as_str());
+    }
+}
+
+fn compose_in_guide(c: &mut Complaints) {
+    let guide = ("README.md", "```sh\nDC up -d\n```");
+    let folder = written(&[("compose.yml", &cluster()), (".env", "ID3=2"), ("deploy.sh", DEPLOY), guide]);
+    c.equal("KL101", &"error", &severity(&folder, "KL101", &[]).as_str());
+}
+
+/// Each row was given to `docker stack config`.
+fn compose_only(c: &mut Complaints) {
+    let service = |keys: &str| format!("services: {{shop: {{image: shop, {keys}}}}}");
+    for (overlay, expected) in [
+        ("version: '2.4'\nservices: {shop: {image: shop}}".to_owned(), "warning"),
+        ("version: '3.8'\nservices: {shop: {image: shop}}".to_owned(), "none"),
+        (service("profiles: [tools]"), "warning"),
+        (service("platform: linux/amd64"), "warning"),
+        (service("pull_policy: always"), "warning"),
+        (service("extends: {file: compose.yml, service: kafka1}"), "warning"),
+        (service("x-owner: sales, restart: always, depends_on: [kafka1]"), "none"),
+        (service("labels: {public: true}"), "warning"),
+        (service("environment: {A: no, B: 'true', C: 1}"), "none"),
+        (service("env_file: [{path: shop.env, required: false}]"), "warning"),
+        (service("ports: [{target: 80, published: '80'}]"), "warning"),
+        (service("ports: [{target: 80, published: '${PORT:-80}'}]"), "none"),
+        (service("ports: [{target: 80, host_ip: 127.0.0.1}]"), "warning"),
+        (service("ports: !override ['80:80']"), "warning"),
+        (service("deploy: {resources: {limits: {cpus: 0.5}}}"), "warning"),
+        (service("deploy: {resources: {limits: {cpus: '0.5'}}}"), "none"),
+        (service("command: 'run ${DEBUG:+-v}'"), "warning"),
+        (service("command: 'run ${A:-${B:-1}}'"), "warning"),
+        (service("command: 'run $$(date) $${A:+1} ${B:-a+b}'"), "none"),
+    ] {
+        let script = ("deploy.sh", "docker stack deploy -c compose.yml -c shop.yml shop");
+        let folder = written(&[("compose.yml", &cluster()), ("shop.yml", &overlay), script]);
+        c.equal(&overlay, &expected, &severity(&folder, "KL638", &[]).as_str());
+    }
+}
+
+fn output_of_compose(c: &mut Complaints) {
+    for (script, expected) in [
+        ("docker stack deploy -c <(DC config) shop", "warning"),
+        ("DC config > out.yml\ndocker stack deploy -c out.yml shop", "warning"),
+        ("DC config > out.yml\nsed -i 1d out.yml\ndocker stack deploy -c out.yml shop", "none"),
+        ("docker stack deploy -c <(DC config | sed 1d) shop", "none"),
+        ("docker-compose config | docker stack deploy -c - shop", "none"),
+        ("DC config -q\ndocker stack deploy -c compose.yml shop", "none"),
+    ] {
+        let folder = written(&[("compose.yml", &cluster()), ("deploy.sh", script)]);
+        c.equal(script, &expected, &severity(&folder, "KL638", &[]).as_str());
+    }
 }
 
 fn plan_for_upgrade(others: Files<'_>) -> String {

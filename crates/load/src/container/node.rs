@@ -156,6 +156,12 @@ fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {
         }
         // Each pod may be on another machine.
         Networking::Host(_) if process.instance.ordinal.is_some() => Stack::Unknown,
+        // Swarm chooses a machine for each service.
+        Networking::Host(_)
+            if model::swarm::host_network(&deployment.networks, &process.instance).is_some() =>
+        {
+            model::swarm::pinned_host(process).map_or(Stack::SomeHost, |host| Stack::Host(host.to_owned()))
+        }
         Networking::Host(_) => Stack::HostOfProject(at.deployment),
         _ => process
             .joined()

@@ -179,10 +179,13 @@ fn other_files(reader: &Reader<'_>, model: &Model) -> Vec<FileId> {
 /// May the variables of a script, a pipeline or an env file get there?
 fn reaches_compose(reader: &Reader<'_>, file: FileId) -> bool {
     match role_of(reader.sources.name(file)) {
-        Some(Role::Script) => reader.says(file, &["compose", "stack deploy", "export ", ".env"]),
-        Some(Role::Yaml) => {
-            reader.says(file, &["docker compose", "docker-compose ", "docker_compose", "stack deploy"])
+        Some(Role::Script) => {
+            reader.says(file, &["compose", "stack deploy", "docker stack up", "export ", ".env"])
         }
+        Some(Role::Yaml) => reader.says(
+            file,
+            &["docker compose", "docker-compose ", "docker_compose", "stack deploy", "docker stack up"],
+        ),
         _ => true,
     }
 }

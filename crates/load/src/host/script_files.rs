@@ -10,8 +10,12 @@ pub(super) fn read(reader: &Reader<'_>, file: FileId, starts: Vec<Start>, is_for
     let (source, parsed) = (reader.sources.file(file), reader.script(file));
     let unit = (source.name().ends_with(".service") || reader.drop_ins.contains_key(&file)).then_some(&file);
     let units = unit.into_iter().chain(reader.drop_ins.get(&file).into_iter().flatten());
-    let deploys =
-        |words: &[script::Word]| words.iter().map(|word| word.text.as_str()).eq(["stack", "deploy"]);
+    let deploys = |command: &Command| {
+        command
+            .texts()
+            .zip(command.texts().skip(1))
+            .any(|pair| pair == ("stack", "deploy") || pair == ("stack", "up") && command.has_word("docker"))
+    };
     ScriptFile {
         file,
         settings: units
@@ -22,7 +26,7 @@ pub(super) fn read(reader: &Reader<'_>, file: FileId, starts: Vec<Start>, is_for
         saved: line_ends::saved(reader.files, source),
         requests: if reader.in_containers.contains(&file) { Vec::new() } else { parsed.requests() },
         certificates: parsed.certificates(),
-        deploys_stack: parsed.commands.iter().any(|command| command.words.windows(2).any(deploys)),
+        deploys_stack: parsed.commands.iter().any(deploys),
         starts,
         releases: reader.releases(file),
         javas: if is_for_kafka { javas(&reader.code(file)) } else { Vec::new() },

@@ -18,7 +18,7 @@ pub(crate) const OF_LOGINS: [&str; 3] = ["sasl", "jaas", "java.security"];
 /// Code that starts containers or applies manifests has one of these.
 const OF_STARTS: [&[&str]; 4] = [
     &["docker compose", "docker-compose ", "docker_compose", "dockercompose", "\"compose\",", "'compose',"],
-    &["composecontainer", "testcontainers", "stack deploy", "kafka-server-start"],
+    &["composecontainer", "testcontainers", "stack deploy", "docker stack up", "kafka-server-start"],
     &["kubectl apply", "kubectl create", "kubectlapply", "\"apply\",", "'apply',"],
     &["helm install", "helm upgrade"],
 ];

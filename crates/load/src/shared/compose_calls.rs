@@ -10,7 +10,7 @@ use super::resolved::variables::{Loader, Value, Variables};
 use super::resolved::{self, Folder, ResolvedCommand};
 use super::routines::{PROJECT_NAME, Purpose, Routine, Shell};
 use super::transfers::{self, Transfer};
-use knowledge::script::{self, Word};
+use knowledge::script::{self, Input, Word};
 use model::commands::Origin;
 use reading::budget::Budget;
 use reading::by_name;
@@ -80,6 +80,7 @@ pub(crate) struct ComposeCall {
     pub(crate) is_trial: bool,
     /// The function of the shell that it is in.
     pub(crate) function: Option<String>,
+    /// `docker stack up` has the verb `deploy`.
     pub(crate) verb: Text,
     /// The words after the verb.
     pub(crate) arguments: Vec<Word>,
@@ -102,7 +103,7 @@ impl ComposeCall {
     }
 
     pub(crate) fn is_stack(&self) -> bool {
-        self.verb.as_str() == "deploy"
+        self.command.is_stack
     }
 
     /// Is it `up` or `docker stack deploy`?
@@ -160,6 +161,8 @@ pub(crate) struct Search<'s, 'l> {
     originals: HashMap<String, String>,
     /// An earlier command was `docker context use`.
     switches_context: bool,
+    /// The file that the previous command printed.
+    printed_file: Option<String>,
 }
 
 /// The name, the files, the folder and the hosts of a project, as a command has them.
@@ -183,6 +186,7 @@ impl<'s, 'l> Search<'s, 'l> {
             series,
             originals,
             switches_context: false,
+            printed_file: None,
         }
     }
 
@@ -210,7 +214,9 @@ impl<'s, 'l> Search<'s, 'l> {
         if stops_containers(resolved) {
             self.series.clear();
         }
-        if let Some(mut call) = self.compose_call(shell, resolved) {
+        let call = self.compose_call(shell, resolved);
+        self.printed_file = self.file_printed_by(resolved);
+        if let Some(mut call) = call {
             call.command.series = self.series_of(&call, resolved);
             return self.actions.push(Action::Compose(Box::new(call)));
         }
@@ -225,6 +231,24 @@ impl<'s, 'l> Search<'s, 'l> {
         }
         let handover = self.handover(last.span, exports, resolved.is_conditional);
         self.actions.extend(callees.into_iter().map(|callee| Action::Run(callee, handover.clone())));
+    }
+
+    /// The file that a command prints with its structure unchanged, as `cat stack.yml` and `envsubst < stack.yml` do.
+    fn file_printed_by(&self, resolved: &ResolvedCommand<'_>) -> Option<String> {
+        match (resolved.bare.name(), resolved.bare.arguments) {
+            ("cat", [file]) => Some(file.text.to_string()),
+            ("cat", []) | ("envsubst", _) => self.input_file(resolved),
+            _ => None,
+        }
+    }
+
+    /// The file that a command gets on its standard input.
+    fn input_file(&self, resolved: &ResolvedCommand<'_>) -> Option<String> {
+        match resolved.command.input.as_ref()? {
+            Input::File(file) => Some(file.to_string()),
+            Input::Pipe => self.printed_file.clone(),
+            Input::Text(_) => None,
+        }
     }
 
     fn note_copy(&mut self, Transfer { from, to, .. }: Transfer) {
@@ -329,7 +353,9 @@ impl<'s, 'l> Search<'s, 'l> {
         if is_in_variable {
             *words.first_mut()? = "compose";
         }
-        let line = CommandLine::of(&words).or_else(|| compose::stack_deploy_line(&words))?;
+        let is_message = matches!(resolved.bare.name(), "echo" | "printf");
+        let line =
+            CommandLine::of(&words).or_else(|| compose::stack_deploy_line(&words).filter(|_| !is_message))?;
         let (verb, arguments) = resolved.bare.arguments.get(line.verb - 1..)?.split_first()?;
 
         let handover = self.handover(verb.span, resolved.exports(), resolved.is_conditional);
@@ -338,6 +364,9 @@ impl<'s, 'l> Search<'s, 'l> {
         let mut command = compose::Command::new(&line, &words, self.basis(&line, is_in_variable));
         (command.file, command.routine) = (file.to_owned(), self.routine.name.clone());
         (command.place, command.folders) = (Some(verb.span), self.folders(resolved));
+        if let Some(input) = self.input_file(resolved).filter(|_| command.is_stack) {
+            command.read_from_input(&input);
+        }
         add_variables(&mut command, &variables, resolved.command.span);
         // A function of this name may add files.
         command.has_unread_source |= shell.defines(resolved.bare.name());
@@ -350,7 +379,7 @@ impl<'s, 'l> Search<'s, 'l> {
             origin: shell.origin,
             is_trial: self.routine.is_trial(self.sources),
             function: script::function_of(resolved.command).map(str::to_owned),
-            verb: verb.text.clone(),
+            verb: if command.is_stack { Text::decoded("deploy", verb.span) } else { verb.text.clone() },
             arguments: arguments.to_vec(),
             options: options_of(&line),
             project_name: project_name(&line, &handover, is_in_variable),

@@ -20,21 +20,23 @@ pub struct CommandLine<'w> {
     options: Vec<(&'w str, &'w str)>,
     /// The position of the word after the options, such as `up`.
     pub verb: usize,
+    /// It is a `docker stack deploy`.
+    pub(super) is_stack: bool,
 }
 
-/// Reads `docker stack deploy`, whose options come after the verb.
+/// Reads `docker stack deploy` or its alias `docker stack up`, whose options come after the verb.
 pub fn stack_deploy_line<'w>(words: &[&'w str]) -> Option<CommandLine<'w>> {
-    let verb = words.windows(2).take(4).position(|pair| pair == ["stack", "deploy"])? + 1;
+    let verb = words.windows(2).take(4).position(|pair| matches!(pair, ["stack", "deploy" | "up"]))? + 1;
     let mut options = Vec::new();
-    let mut rest = words.iter().skip(verb + 1).take_while(|word| **word != "deploy");
+    let mut rest = words.iter().skip(verb + 1).take_while(|word| !matches!(**word, "deploy" | "up"));
     while let Some(word) = rest.next() {
         let list = match *word {
             "-c" | "--compose-file" => rest.next().copied(),
-            _ => word.strip_prefix("--compose-file="),
+            _ => ["--compose-file=", "-c=", "-c"].iter().find_map(|option| word.strip_prefix(option)),
         };
         options.extend(list.into_iter().flat_map(|list| list.split(',')).map(|file| ("-f", file)));
     }
-    (!options.is_empty()).then_some(CommandLine { options, verb })
+    (!options.is_empty()).then_some(CommandLine { options, verb, is_stack: true })
 }
 
 impl<'w> CommandLine<'w> {
@@ -46,7 +48,7 @@ impl<'w> CommandLine<'w> {
 
     /// Reads the options that start at the word `first`.
     pub(super) fn from_options(words: &[&'w str], first: usize) -> CommandLine<'w> {
-        let mut line = CommandLine { options: Vec::new(), verb: first };
+        let mut line = CommandLine { options: Vec::new(), verb: first, is_stack: false };
         while let Some(option) = words.get(line.verb).filter(|word| word.starts_with('-')) {
             let takes_next = WITH_VALUE.contains(option);
             if takes_next && let Some(value) = words.get(line.verb + 1) {

@@ -49,9 +49,12 @@ pub struct Command {
     pub is_in_test: bool,
     /// Its shell may get the variables of a `.env` in a way that its values do not show.
     pub may_load_dotenv: bool,
+    /// See [`Start::unknown_variables`](super::Start::unknown_variables).
+    pub unknown_variables: Vec<String>,
+    /// It is a `docker stack deploy`.
+    pub is_stack: bool,
     /// See [`Start::is_in_prose`](super::Start::is_in_prose).
     pub(super) is_in_prose: bool,
-    pub(super) is_stack: bool,
     pub(super) env_files: Vec<String>,
     pub(super) project_directory: Option<String>,
     pub(super) creates: Creates,
@@ -86,8 +89,20 @@ impl Command {
             services: services(verb, arguments),
             project_directory: line.values("--project-directory").last().map(str::to_owned),
             creates: creates(verb, arguments),
-            is_stack: *verb == "deploy",
+            is_stack: line.is_stack,
             ..Command::default()
+        }
+    }
+
+    /// Puts `file` in the place of `-c -`. Paths in a file from standard input start at the working directory.
+    pub fn read_from_input(&mut self, file: &str) {
+        let Some(position) = self.files.iter().position(|own| matches!(own.as_str(), "-" | "/dev/stdin"))
+        else {
+            return;
+        };
+        self.files.splice(position..=position, [file.to_owned()]);
+        if position == 0 {
+            self.project_directory = Some(".".to_owned());
         }
     }
 
@@ -173,7 +188,7 @@ pub(super) fn find(
             names.extend(assigned(bytes).filter(|name| unset.contains(*name)).map(str::to_owned));
         }
         let has = |word: &[u8]| memchr::memmem::find(bytes, word).is_some();
-        if !has(b"compose") && !has(b"COMPOSE_FILE") && !has(b"stack deploy") {
+        if !has(b"compose") && !has(b"COMPOSE_FILE") && !has(b"stack deploy") && !has(b"docker stack up") {
             return;
         }
         let text = String::from_utf8_lossy(bytes);
@@ -253,7 +268,8 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
             entered.clear();
             exported.clear();
         }
-        if !contains_any(line, &["compose", "-f ", "COMPOSE_FILE=", "stack deploy", "cd "]) {
+        if !contains_any(line, &["compose", "-f ", "COMPOSE_FILE=", "stack deploy", "docker stack up", "cd "])
+        {
             continue;
         }
         let is_in_prose = is_prose(file, line, is_in_block);
@@ -323,7 +339,7 @@ fn command_at(file: &str, words: &[&str], at: usize) -> Option<(Command, usize)>
     }
 
     let (line, basis) = match rest {
-        ["stack", "deploy", ..] => (stack_deploy_line(rest)?, Basis::Described),
+        ["stack", "deploy" | "up", ..] => (stack_deploy_line(rest)?, Basis::Described),
         [program, ..] if is_program(program) => (CommandLine::from_options(rest, 1), Basis::Described),
         // `FILES := -f a.yml -f b.yml`
         ["-f" | "--file" | "--env-file", ..] => (CommandLine::from_options(rest, 0), Basis::Mentioned),

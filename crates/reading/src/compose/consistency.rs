@@ -151,6 +151,12 @@ fn shared_network(service: &Service) -> Option<Slice<'_>> {
     Some(mode.slice().range(at..mode.as_str().len()))
 }
 
+/// The message for a service with both keys. Swarm accepts it, because it ignores `network_mode`.
+pub const MODE_WITH_NETWORKS: &str = "`network_mode` and `networks` cannot be used together";
+
+/// The message for one name on several containers. Swarm accepts it, because it ignores `container_name`.
+pub const NAME_WITH_REPLICAS: &str = "a service with several replicas cannot have a `container_name`";
+
 /// Reports what Compose rejects in enabled services. Like Compose, it skips services whose profile is not
 /// selected.
 pub(super) fn check(services: &[Read], named_profiles: bool, problems: &mut Problems) {
@@ -164,8 +170,7 @@ pub(super) fn check(services: &[Read], named_profiles: bool, problems: &mut Prob
         if let (Some(mode), Some(network)) = (&service.network_mode, read.networks.first())
             && mode.known().is_some_and(|m| !m.is_empty())
         {
-            let message = "`network_mode` and `networks` cannot be used together";
-            problems.refuse(network.span(), Some(name), message);
+            problems.refuse(network.span(), Some(name), MODE_WITH_NETWORKS);
         }
         for (span, message) in &read.clashes {
             problems.refuse(*span, Some(name), message.clone());
@@ -173,8 +178,7 @@ pub(super) fn check(services: &[Read], named_profiles: bool, problems: &mut Prob
         let replicas = service.replicas.as_ref().and_then(Text::known).and_then(|r| r.parse::<i64>().ok());
         if let Some(text) = &service.container_name {
             if replicas.is_some_and(|r| r > 1) {
-                let message = "a service with several replicas cannot have a `container_name`";
-                problems.refuse(text.span(), Some(name), message);
+                problems.refuse(text.span(), Some(name), NAME_WITH_REPLICAS);
             }
             if let Some(known) = text.known()
                 && containers.insert(known, text).is_some()

@@ -48,7 +48,21 @@ pub(super) fn read(
     for variable in inline.into_list() {
         all.set(variable);
     }
-    (all.into_list(), incomplete, entries)
+    let variables = all.into_list();
+    if state.has_raw_env_files {
+        state.problems.list.extend(variables.iter().filter_map(|variable| quotes_from_file(variable, name)));
+    }
+    (variables, incomplete, entries)
+}
+
+/// Quotes that a raw env file has left in the value. Each service that shares the file gets this problem.
+fn quotes_from_file(variable: &Variable, service: &str) -> Option<Problem> {
+    let value = variable.value.as_ref().filter(|value| variable.from_file && is_quoted(value.as_str()))?;
+    Some(Problem::QuotedValue {
+        value: value.clone(),
+        name: variable.name.to_string(),
+        service: service.to_owned(),
+    })
 }
 
 fn inline(

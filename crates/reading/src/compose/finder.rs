@@ -62,7 +62,7 @@ impl<'a> Finder<'a> {
 
     /// The variables of a project.
     fn variables(&mut self, spec: &Spec) -> Rc<ProjectVariables> {
-        if !spec.variables.is_empty() || spec.skips_dotenv {
+        if !spec.variables.is_empty() || !spec.unknown_variables.is_empty() || spec.skips_dotenv {
             return Rc::new(project_env_files::of_project(&mut self.store, self.options, self.view, spec));
         }
         let is_bare = spec.home.is_none()

@@ -74,6 +74,7 @@ pub(super) fn load(
     project_name(store, view, spec, &folder, &mut variables, &mut problems);
     let mut state = Loading::new(store, view, spec.folder.clone(), variables);
     state.problems = problems;
+    state.has_raw_env_files = spec.has_raw_env_files;
     if spec.is_for_host {
         state.of_host.extend(spec.env_files.iter().cloned());
     }

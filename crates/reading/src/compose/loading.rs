@@ -41,6 +41,8 @@ pub(super) struct Loading<'r, 'a> {
     pub(super) problems: Problems,
     /// If it is read for one host: the env files of that host, its own last.
     pub(super) of_host: Vec<String>,
+    /// See [`Start::has_raw_env_files`](super::Start::has_raw_env_files).
+    pub(super) has_raw_env_files: bool,
     /// Models of files that `extends` names, and of documents in progress.
     pub(super) models: Vec<Model>,
     /// The model of an extended file, by file and scope (folder and variables).
@@ -84,6 +86,7 @@ impl<'r, 'a> Loading<'r, 'a> {
             scopes: vec![Rc::new(Scope { folder, variables: Rc::new(variables) })],
             problems: Problems::default(),
             of_host: Vec::new(),
+            has_raw_env_files: false,
             models: Vec::new(),
             extended: HashMap::default(),
             extended_resets: HashMap::default(),

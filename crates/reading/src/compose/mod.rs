@@ -68,6 +68,9 @@ mod schema;
 mod unseen;
 mod values;
 
+// What `docker stack deploy` lacks.
+mod stack_format;
+
 pub mod former;
 
 #[cfg(test)]
@@ -75,6 +78,7 @@ mod tests;
 
 pub use command_line::{CommandLine, stack_deploy_line};
 pub use commands::{Assignment, Command, sets_project_directory};
+pub use consistency::{MODE_WITH_NETWORKS, NAME_WITH_REPLICAS};
 pub use load::{name_from_folder, names_project};
 pub use mount_syntax::mount;
 pub use options::{DotenvExample, Options, ProjectFiles};
@@ -85,6 +89,7 @@ pub use projects::{
     Projects, Resolved, project, project_with_profiles, projects, projects_with_starts, resolve,
 };
 pub use recognise::{default_files, is_default_file};
+pub use stack_format::{ComposeOnly, Feature, compose_only_parts};
 pub use start::{Basis, Creates, Start, Starts, stage_in};
 pub use starts::{Known, Purpose};
 pub use unseen::Unseen;

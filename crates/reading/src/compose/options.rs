@@ -93,6 +93,10 @@ pub(super) struct Spec {
     pub(super) is_for_host: bool,
     /// See [`Start::skips_dotenv`](super::Start::skips_dotenv).
     pub(super) skips_dotenv: bool,
+    /// See [`Start::has_raw_env_files`](super::Start::has_raw_env_files).
+    pub(super) has_raw_env_files: bool,
+    /// See [`Start::unknown_variables`](super::Start::unknown_variables).
+    pub(super) unknown_variables: Vec<String>,
     /// `-p`, which wins over every other name.
     pub(super) name: Option<String>,
     pub(super) profiles: Vec<String>,

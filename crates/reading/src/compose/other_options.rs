@@ -48,11 +48,12 @@ pub(super) fn read(
     found.options.into_values().flatten().collect()
 }
 
-/// Only `working_dir`, `expose`, which people mistake for `ports`, and the ports that could not be parsed.
+/// Only `working_dir`, `expose`, which people mistake for `ports`, the ports that could not be parsed, and `deploy` if it is for Swarm.
 pub(super) fn for_rules(state: &mut Loading<'_, '_>, raw: &RawService, read: &Read) -> Vec<OtherOption> {
     let mut found = Found { state, options: BTreeMap::new() };
     let unparsed = raw.of(Field::Ports).filter(|_| read.service.ports_incomplete);
-    for layer in raw.named("expose").chain(raw.named("working_dir")).chain(unparsed) {
+    let for_swarm = raw.of(Field::Deploy).filter(|_| read.service.swarm.is_some());
+    for layer in raw.named("expose").chain(raw.named("working_dir")).chain(unparsed).chain(for_swarm) {
         found.add_layer(layer);
     }
     found.options.into_values().flatten().collect()

@@ -70,6 +70,7 @@ pub(super) fn of_project(
             }
         }
     }
+    variables.unknown.extend(spec.unknown_variables.iter().cloned());
     // docker compose applies what a `.env` sets for Compose itself before anything else
     // (cmd/compose/compose.go, `setEnvWithDotEnv`), so a `.env` can disable itself.
     if !asked && variables.known("COMPOSE_DISABLE_ENV_FILE").is_some_and(is_true) {

@@ -246,7 +246,7 @@ pub(super) fn one_file(
     };
     state.store.note(id, "env file");
     let is_raw = match file.format.as_ref().map(|f| (f, f.known())) {
-        None => false,
+        None => state.has_raw_env_files,
         Some((_, Some("raw"))) => true,
         Some((format, Some(other))) => {
             state.problems.refuse(

@@ -45,6 +45,10 @@ pub struct Start {
     pub is_stack: bool,
     /// It does not get the values in the project's `.env`, because only Compose reads that file by itself.
     pub skips_dotenv: bool,
+    /// Each line of an `env_file` reaches the container as it is written, because only `docker stack deploy` starts the files.
+    pub has_raw_env_files: bool,
+    /// The variables that its `docker stack deploy` gets with an unknown value, for example from a CI system.
+    pub unknown_variables: Vec<String>,
     /// Its command may start the project on another machine than the one of a developer.
     pub is_remote: bool,
     /// The machines that its command names with `ssh`, `--context` or the like, from the outside in. They may have holes.
@@ -144,9 +148,18 @@ impl Start {
     }
 
     pub(super) fn spec(&self) -> Spec {
-        let Start { folder, home, files, env_files, variables, .. } = self.clone();
-        let (is_for_host, skips_dotenv) = (self.is_copied, self.skips_dotenv);
-        Spec { folder, home, files, env_files, variables, is_for_host, skips_dotenv, ..Spec::default() }
+        Spec {
+            folder: self.folder.clone(),
+            home: self.home.clone(),
+            files: self.files.clone(),
+            env_files: self.env_files.clone(),
+            variables: self.variables.clone(),
+            unknown_variables: self.unknown_variables.clone(),
+            is_for_host: self.is_copied,
+            skips_dotenv: self.skips_dotenv,
+            has_raw_env_files: self.has_raw_env_files,
+            ..Spec::default()
+        }
     }
 }
 
@@ -171,6 +184,11 @@ impl Starts {
     /// The start with whose values the project was read, if each start lacks one of its env files.
     pub fn without_an_env_file(&self) -> Option<&Start> {
         self.all.first().filter(|_| self.all.iter().all(|start| start.missing_env_file().is_some()))
+    }
+
+    /// Whether the project was read with [raw env files](Start::has_raw_env_files).
+    pub fn has_raw_env_files(&self) -> bool {
+        self.all.first().is_some_and(|start| start.has_raw_env_files)
     }
 
     /// Whether the project is only there because of an [assumed](Start::is_assumed) start.

@@ -7,6 +7,7 @@
 use std::rc::Rc;
 
 use super::named::Named;
+use crate::hash::HashSet;
 use crate::interpolate::Value;
 use crate::text::Text;
 
@@ -18,6 +19,8 @@ pub(super) struct Variables {
     own: Named<Text>,
     /// An env file could not be read, so variables that are not listed may be set as well.
     incomplete: bool,
+    /// The variables that are set, but whose value is unknown unless an env file has it.
+    pub(super) unknown: HashSet<String>,
     /// There is a `.env`, or `--env-file` names one.
     pub(super) has_file: bool,
 }
@@ -79,7 +82,7 @@ impl Variables {
         let outer = self.outer.as_deref().map_or(Value::Unset, |o| o.lookup(name));
         match (outer, self.own.get(name)) {
             (Value::Unset, Some(text)) => Value::Set(text),
-            (Value::Unset, None) if self.incomplete => Value::Unknown,
+            (Value::Unset, None) if self.incomplete || self.unknown.contains(name) => Value::Unknown,
             (outer, _) => outer,
         }
     }

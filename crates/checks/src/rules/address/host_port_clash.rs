@@ -108,7 +108,10 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
                 }
             }
             Networking::Host(_) => {
-                if let Some(node) = node {
+                // The services of a stack may be on different machines, so `on_machines` compares them.
+                if let Some(node) =
+                    node.filter(|node| !matches!(node.stack, Stack::SomeHost | Stack::Host(_)))
+                {
                     listens(&mut ports, node, who);
                 }
             }

@@ -4,6 +4,7 @@ use crate::base::lookups::projects::in_one_project;
 use crate::base::prelude::*;
 use model::container_files::stock_image;
 use model::is_local;
+use model::swarm::{deploy_command, may_be_in_swarm};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let meet = meet_inside(cx, cx.cluster);
@@ -11,7 +12,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let Some(process) = behind_published_ports(cx, node) else { continue };
         for entry in entries(process) {
             let idle = idle(cx, node, process, entry);
-            let found = idle.or_else(|| if meet { overexposed(node, entry) } else { None });
+            let found = idle.or_else(|| if meet { overexposed(cx, node, entry) } else { None });
             out.extend(found.map(|f| f.node(node).key("ports")));
         }
     }
@@ -24,7 +25,7 @@ pub(super) fn is_open_without_login(cx: &OneCluster<'_>) -> bool {
 
 fn exposes_plaintext(cx: &Context<'_>, node: &Node) -> bool {
     let Some(process) = behind_published_ports(cx, node) else { return false };
-    let mut exposed = entries(process).filter_map(|entry| exposed_controller_listener(node, entry));
+    let mut exposed = entries(process).filter_map(|entry| exposed_controller_listener(cx, node, entry));
     exposed.any(|listener| node.protocol_of(listener.name) == Some("PLAINTEXT"))
 }
 
@@ -146,28 +147,34 @@ fn meet_inside(cx: &OneCluster<'_>, cluster: &Cluster) -> bool {
 }
 
 /// The controller listener that the entry opens to other hosts.
-fn exposed_controller_listener<'m>(node: &'m Node, entry: &[Port]) -> Option<Listener<'m>> {
+fn exposed_controller_listener<'m>(cx: &Context<'_>, node: &'m Node, entry: &[Port]) -> Option<Listener<'m>> {
     let port = entry.first().filter(|p| p.protocol == "tcp")?;
-    if !node.is_controller() || is_local(port) || port.host_ip_unknown {
+    // Swarm ignores the address, also in a file that Compose starts as well.
+    let is_stack = node.process.is_some_and(|at| deploy_command(cx.model, at.deployment).is_some());
+    if !node.is_controller() || !is_stack && (is_local(port) || port.host_ip_unknown) {
         return None;
     }
     node.controller_listeners()?.into_iter().find(|listener| covers(entry, listener))
 }
 
 /// KL244.
-fn overexposed(node: &Node, entry: &[Port]) -> Option<Finding> {
-    let (port, listener) = (entry.first()?, exposed_controller_listener(node, entry)?);
+fn overexposed(cx: &Context<'_>, node: &Node, entry: &[Port]) -> Option<Finding> {
+    let (port, listener) = (entry.first()?, exposed_controller_listener(cx, node, entry)?);
     let number = listener.port_text.as_str();
     let message = format!(
         "{} publishes its controller port {number}, although all nodes already share a network",
         node.title()
     );
+    let advice = if may_be_in_swarm(cx.model, node) {
+        "Remove this port mapping: Swarm publishes it on all addresses, even with the prefix `127.0.0.1:`."
+    } else {
+        "Remove this port mapping, or prefix it with `127.0.0.1:` to keep it local."
+    };
     let finding = Finding::at(Code::KL244, port.text.slice(), message)
         .label("reachable from other hosts")
         .related_value(listener.entry, "the controller listener")
-        .help(
-            "Remove this port mapping, or prefix it with `127.0.0.1:` to keep it local. The nodes do not \
-             need it, and anyone who can connect to a controller can change the whole cluster.",
-        );
+        .help(format!(
+            "{advice} The nodes do not need it, and anyone who can connect to a controller can change the whole cluster."
+        ));
     Some(finding)
 }

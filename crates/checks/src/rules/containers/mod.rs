@@ -15,6 +15,7 @@ mod missing_container_file;
 mod missing_healthcheck;
 mod moved_config_file;
 pub(super) mod name_hidden_by_healthcheck;
+mod not_for_swarm;
 mod read_only_config_folder;
 mod removed_tool_option;
 mod start_commands;
@@ -54,7 +55,8 @@ pub(crate) const CHECKS: &[Check] = &[
     run(tool_in_container::in_start_script, &[KL628]),
     node(read_only_config_folder::check, &[KL629]),
     node(wrong_user::check, &[KL636]),
-    run(start_commands::check, &[KL608, KL637, KL638]),
+    run(start_commands::check, &[KL608, KL637]),
+    run(not_for_swarm::check, &[KL638]),
     node(base_image_without_bash::check, &[KL640]),
     run(job_starts_again::check, &[KL641]),
     run(download_not_from_archive::check, &[KL642]),

@@ -1,18 +1,14 @@
-//! KL608, KL637, KL638: what a script that starts a compose file does to the services in it.
+//! KL608, KL637: what a script that starts a compose file does to the services in it.
 //!
-//! Sources: compose-go `types/project.go` (profiles); docker/cli `cli/compose/types/types.go`, and moby#46827, for `docker stack deploy`.
+//! Source: compose-go `types/project.go` (profiles).
 
 use crate::base::prelude::*;
 use model::Start;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for start in model::commands::starts(cx.model) {
+    for start in model::commands::starts(cx.model).filter(|start| !start.is_stack) {
         let Some(deployment) = cx.model.deployments.get(start.deployment) else { continue };
         let started = Started { start, deployment };
-        if start.is_stack {
-            out.extend(started.refused_by_swarm(cx));
-            continue;
-        }
         out.extend(started.scaled(cx));
         if !start.may_have_profiles {
             out.extend(started.needs_profile(cx).or_else(|| started.lacks_voters(cx)));
@@ -112,62 +108,5 @@ impl<'m> Started<'m> {
             ))
             .key("profiles");
         Some(finding.harm(Damage::Stops(off.iter().map(|(node, _)| node.at).collect())))
-    }
-
-    /// KL638: what `docker stack deploy` refuses or ignores.
-    fn refused_by_swarm(&self, cx: &Context<'m>) -> Vec<Finding> {
-        if self.nodes(cx).next().is_none() {
-            return Vec::new();
-        }
-        let processes = || self.deployment.processes.iter().filter(|s| !s.workload().is_template);
-        let mut out = Vec::new();
-        let condition = processes().flat_map(|s| &s.depends_on).find_map(|on| on.condition.as_ref());
-        if let Some(condition) = condition {
-            let message = "docker stack deploy rejects a file with conditions in depends_on";
-            out.push(
-                Finding::at(Code::KL638, condition.slice(), message)
-                    .label("only for docker compose")
-                    .help("The command fails with \"depends_on must be a list\". Swarm starts everything at once: \
-                 remove depends_on, and let clients retry.")
-                    .key("depends_on"),
-            );
-        }
-        if let Some(memory) = processes().filter(|s| s.switches.has_mem_limit).find_map(|s| s.memory.as_ref())
-        {
-            let message = "docker stack deploy rejects a file with mem_limit";
-            out.push(
-                Finding::at(Code::KL638, memory.slice(), message)
-                    .label("only for docker compose")
-                    .help("The command fails with \"Additional property mem_limit is not allowed\". Set the limit \
-                 under deploy.resources.limits.memory.")
-                    .key("mem_limit"),
-            );
-        }
-        out.extend(self.unknown_container(cx));
-        out.into_iter().map(|finding| finding.related_text(&self.start.verb, "started like this")).collect()
-    }
-
-    /// Swarm ignores `container_name`, so only the name of the service leads to it.
-    fn unknown_container(&self, cx: &Context<'m>) -> Option<Finding> {
-        self.nodes(cx).find_map(|(node, process)| {
-            let name = process.instance.container_name()?;
-            let host = name.known().filter(|name| *name != process.name.as_str())?;
-            let is_hostname = process.instance.hostname().is_some_and(|own| own.as_str() == host);
-            let is_alias = process.instance.aliases().any(|a| a.as_str() == host);
-            if is_hostname || is_alias {
-                return None;
-            }
-
-            let (_, advertised) = node.advertised()?;
-            let listener = advertised.iter().find(|l| l.host.known() == Some(host))?;
-            let message = format!("{node} cannot be reached as {host} in a Docker Swarm stack");
-            let finding = Finding::at(Code::KL638, listener.host, message)
-                .label("other containers cannot resolve this name")
-                .related_text(name, "ignored by docker stack deploy")
-                .help(format!("Swarm only resolves service names. Advertise {process} instead."))
-                .key("container_name")
-                .node(node);
-            Some(finding)
-        })
     }
 }

@@ -9,8 +9,9 @@ use crate::base::prelude::*;
 use knowledge::image::style;
 use knowledge::neighbour::Parser;
 use model::Table;
+use model::stage::Stages;
 use reading::comments;
-use reading::compose::Problem;
+use reading::compose::{Problem, Starts};
 use reading::source::ReadError;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -83,6 +84,8 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
             .filter_map(|p| if let Problem::Undeclared { span, .. } = p { Some(*span) } else { None })
             .collect();
         let mut malformed: HashSet<Span> = HashSet::default();
+        let mut quoted: HashSet<Span> = HashSet::default();
+        let has_raw_env_files = Stages::of(cx.model).starts.get(&p).is_some_and(Starts::has_raw_env_files);
         let names = if broken { None } else { unfilled_names(cx, &deployment.problems) };
         let unfilled =
             HashSet::from_iter(names.iter().flat_map(Finding::labels).map(|(label, _)| label.span));
@@ -107,7 +110,15 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
                         unset.entry(name).or_default().push(*span);
                     }
                 }
-                _ => one(cx, problem, &ours, out),
+                // Several services may share the env file with the quotes.
+                Problem::QuotedValue { value, service, .. }
+                    if ours.contains(service.as_str()) && !quoted.insert(value.span()) => {}
+                Problem::Dotenv { span, message }
+                    if has_raw_env_files && !deployment.env_files.contains(&span.file) =>
+                {
+                    out.push(invalid_env_file_of_stack(*span, message));
+                }
+                _ => one(cx, deployment, problem, &ours, out),
             }
         }
         if !lacking.is_empty() {
@@ -245,7 +256,18 @@ fn unreadable(span: Span, path: &str, reason: &ReadError) -> Finding {
         .effect(Effect::RefusesStart, Some(RefusedBy::Compose))
 }
 
-fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sink) {
+fn is_from_env_file(project: &Deployment, service: &str, name: &str) -> bool {
+    let process = project.processes.iter().find(|process| process.name.as_str() == service);
+    process.and_then(|process| process.variable(name)).is_some_and(|variable| variable.from_file)
+}
+
+fn invalid_env_file_of_stack(span: Span, message: &str) -> Finding {
+    Finding::new(Code::KL010, span, format!("docker stack deploy cannot read this env file: {message}"))
+        .label("here")
+        .help("Write each line as NAME=value, without `export` and without spaces before the `=`. The command deploys nothing until then.")
+}
+
+fn one(cx: &WholeRun<'_>, project: &Deployment, problem: &Problem, ours: &HashSet<&str>, out: &mut Sink) {
     match problem {
         Problem::Unreadable { asked, path, reason } => {
             if let Some(span) = *asked
@@ -321,10 +343,15 @@ fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sin
             out.push(finding);
         }
         Problem::QuotedValue { value, name, service } if ours.contains(service.as_str()) => {
+            let help = if is_from_env_file(project, service, name) {
+                "Remove the quotes. Unlike Compose, `docker stack deploy` takes each line of an env file as it is."
+            } else {
+                "In list form (- NAME=value), YAML does not remove these quotes. Remove them, or quote the whole entry: - 'NAME=value'."
+            };
             let finding =
                 Finding::at(Code::KL014, value.slice(), format!("the quotes are part of the value of {name}"))
                     .label("the container gets the quotes too")
-                    .help("In list form (- NAME=value), YAML does not remove these quotes. Remove them, or quote the whole entry: - 'NAME=value'.")
+                    .help(help)
                     .key(name.clone());
             let finding = properties::without_quotes(finding, value.slice());
             let is_option = jvm::VARIABLES.contains(&name.as_str())

@@ -81,10 +81,11 @@ pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&st
 
 /// `docker stack deploy` does not read `.env`, so the usual advice would not work.
 fn for_stack(finding: Finding, command: &StackDeploy, name: &str) -> Finding {
-    if command.needs_script || command.is_also_for_compose {
+    let is_in_dotenv = command.skipped_variables.iter().any(|(skipped, _)| skipped == name);
+    if command.is_also_for_compose || command.needs_script && !is_in_dotenv {
         return finding;
     }
-    if command.skipped_variables.iter().all(|(skipped, _)| skipped != name) {
+    if !is_in_dotenv {
         return finding.help(format!(
             "Export {name} before `docker stack deploy`, or write a default: ${{{name}:-value}}. Until then, checks that \
              depend on it are skipped."

@@ -32,7 +32,7 @@ const DEPLOYING: [(&str, &[&str]); 11] = [
     ("kubectl", &["apply", "kustomize", "replace"]),
     ("kustomize", &["build"]),
     ("oc", &["apply", "replace"]),
-    ("stack", &["deploy"]),
+    ("stack", &["deploy", "up"]),
 ];
 
 /// These programs only show something, or wait.

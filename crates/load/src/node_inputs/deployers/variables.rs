@@ -85,7 +85,11 @@ pub(super) fn loaded_indirectly(
         }
     }
     for loader in loaders.iter().filter(|loader| is_unparsed_script(&loader.path)) {
-        for line in loader.text.lines().filter(|line| contains_any(line, &["compose ", "stack deploy"])) {
+        for line in loader
+            .text
+            .lines()
+            .filter(|line| contains_any(line, &["compose ", "stack deploy", "docker stack up"]))
+        {
             used.add_words_of(line);
             folders.extend(path::folders_above(&loader.path));
         }

@@ -1,11 +1,12 @@
 //! Makes the [list of calls](crate::shared::compose_calls), before any project is known.
 
+use super::demands::demanded_variables;
 use crate::shared::compose_calls::{ComposeCall, RoutineCalls};
 use crate::shared::dotenv_loaders::DotenvLoaders;
 use crate::shared::prelude::*;
 use crate::shared::resolved::inherited::Surroundings;
 use crate::shared::resolved::make::MakeExports;
-use crate::shared::resolved::variables::Loader;
+use crate::shared::resolved::variables::{Loader, Value};
 use crate::shared::routines::Routine;
 use reading::budget::{Budget, beyond};
 use reading::compose;
@@ -15,7 +16,7 @@ use reading::source::is_makefile;
 pub(super) const NOT_FOLLOWED: &str = "not all `docker compose` commands were analysed";
 
 /// A file needs one of these words to start Compose.
-const OF_COMPOSE: [&str; 3] = ["compose", "COMPOSE", "stack deploy"];
+const OF_COMPOSE: [&str; 4] = ["compose", "COMPOSE", "stack deploy", "stack up"];
 
 /// It needs one of these to run another routine.
 const OF_CALLERS: [&str; 2] = ["make ", ".sh"];
@@ -49,12 +50,12 @@ pub(crate) fn list_calls(
     }
     reader.log.left_out.extend(left_out);
     reader.calls = all.into();
-    note_dotenv_loaders(reader, &mut commands);
+    note_outside_variables(reader, &mut commands);
     commands
 }
 
-/// Marks each `docker stack deploy` whose shell may get a `.env` from elsewhere.
-fn note_dotenv_loaders(reader: &Reader<'_>, commands: &mut [compose::Command]) {
+/// Tells each `docker stack deploy` what its shell may get from elsewhere: a `.env`, or variables with unknown values.
+fn note_outside_variables(reader: &Reader<'_>, commands: &mut [compose::Command]) {
     let calls = reader.calls.iter().flat_map(RoutineCalls::compose_calls);
     let deploys = Vec::from_iter(calls.filter(|call| call.is_stack()));
     if deploys.is_empty() {
@@ -62,11 +63,28 @@ fn note_dotenv_loaders(reader: &Reader<'_>, commands: &mut [compose::Command]) {
     }
 
     let loaders = DotenvLoaders::find(reader);
-    let reached = deploys.into_iter().filter(|deploy| may_get_dotenv(reader, &loaders, deploy));
-    let places: HashSet<Span> = reached.map(|deploy| deploy.handover.place).collect();
+    let by_place: HashMap<Span, &ComposeCall> =
+        deploys.into_iter().map(|deploy| (deploy.handover.place, deploy)).collect();
+    let mut demands = HashMap::default();
     for command in commands {
-        command.may_load_dotenv = command.place.is_some_and(|place| places.contains(&place));
+        let Some(deploy) = command.place.and_then(|place| by_place.get(&place)) else { continue };
+        command.may_load_dotenv = may_get_dotenv(reader, &loaders, deploy);
+        command.unknown_variables = computed_variables(deploy);
+        // After `. ./.env`, a variable passes the script's check although it is not exported.
+        if loaders.at(&command.file).is_none() {
+            let file = deploy.span.file;
+            let demanded =
+                demands.entry(file).or_insert_with(|| demanded_variables(reader.code(file).as_str()));
+            command.unknown_variables.extend_from_slice(demanded);
+        }
     }
+}
+
+/// The variables that always reach the command, but with an unknown value, as after `HOURS: ${{ vars.HOURS }}`.
+fn computed_variables(deploy: &ComposeCall) -> Vec<String> {
+    let is_computed = |value: &Value| matches!(value, Value::Written { .. }) && value.known().is_none();
+    let computed = deploy.variables.by_name.iter().filter(|(_, value)| is_computed(value));
+    computed.map(|(name, _)| name.clone()).collect()
 }
 
 fn may_get_dotenv(reader: &Reader<'_>, loaders: &DotenvLoaders, deploy: &ComposeCall) -> bool {

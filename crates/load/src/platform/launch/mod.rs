@@ -1,6 +1,7 @@
 //! The calls of Compose in scripts, makefiles, units and pipelines: which files they start, and which disks their `-p` and `--env-file` choose.
 
 mod calls;
+mod demands;
 mod list;
 mod reread;
 

@@ -10,7 +10,7 @@ use super::merge::{Parts, Way, has_trial_overlay};
 use super::outline::unset;
 use super::resolve::Resolver;
 use super::search::{self, Family};
-use super::{Basis, Creates, Known, Purpose, Start, Starts};
+use super::{Basis, Known, Purpose, Start, Starts, swarm};
 use crate::budget::{Budget, beyond};
 use crate::by_name;
 use crate::compose::commands::{self, Habits};
@@ -62,10 +62,9 @@ impl Finder<'_> {
             |name: &str| name != ".env" && name.contains("env") && !by_name::is_sample(name);
         let has_choice = open().flat_map(|stack| &stack.project.files).nth(1).is_some()
             || open().any(|stack| unset(&stack.project).next().is_some() || has_profiles(stack, known))
-            || known
-                .commands
-                .iter()
-                .any(|command| !command.variables.is_empty() || !command.assignments.is_empty())
+            || known.commands.iter().any(|command| {
+                command.is_stack || !command.variables.is_empty() || !command.assignments.is_empty()
+            })
             || open().next().is_some()
                 && self.files.listed(&is_other_env_file).iter().any(|file| by_name::is_env_file(file));
         if !has_choice {
@@ -196,13 +195,15 @@ impl Finder<'_> {
     }
 
     fn start_family(&mut self, mut family: Family, known: &Known, budget: &Budget) -> Vec<Loaded> {
-        agree_on_dotenv(&mut family);
+        swarm::agree_on_rules(&mut family, self.store.sources);
         if let [(only, _)] = family.stacks.as_mut_slice() {
             let is_plain = |start: &Start| {
                 start.files == only.project.files
                     && start.folder == only.project.folder
                     && !start.has_values()
                     && !start.skips_dotenv
+                    && !start.has_raw_env_files
+                    && start.unknown_variables.is_empty()
             };
             let is_trial = |file: &FileId| by_name::is_for_trials(self.store.sources.name(*file));
             let has_choice = match only.starts.basis() {
@@ -299,27 +300,6 @@ impl Finder<'_> {
         }
         parts.keys().for_each(|file| self.store.forget(*file));
         projects
-    }
-}
-
-/// Only lets the commands for some files skip `.env` if none of them starts these files with its values.
-fn agree_on_dotenv(family: &mut Family) {
-    if !family.commands.iter().any(|start| start.skips_dotenv) {
-        return;
-    }
-    let (mut skipping, mut reading) = (HashSet::default(), HashSet::default());
-    let chosen_by_dotenv = family.stacks.iter().flat_map(|(stack, _)| &stack.starts.all);
-    for start in family.commands.iter().chain(chosen_by_dotenv) {
-        // A guide, or the search in the text of a script, often repeats the command that was parsed.
-        let is_repeated = start.is_stack && start.place.is_none();
-        if start.skips_dotenv {
-            skipping.insert(start.files.clone());
-        } else if start.creates != Creates::Nothing && !is_repeated {
-            reading.insert(start.files.clone());
-        }
-    }
-    for start in &mut family.commands {
-        start.skips_dotenv = skipping.contains(&start.files) && !reading.contains(&start.files);
     }
 }
 

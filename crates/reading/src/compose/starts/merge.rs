@@ -137,7 +137,8 @@ pub(super) fn home(start: &Start) -> &str {
 pub(super) fn values(start: &Start) -> Vec<String> {
     let variables = start.variables.iter().map(|(name, value)| format!("{name}={value}"));
     let without_dotenv = start.skips_dotenv.then(|| "without .env".to_owned());
-    start.env_files.iter().cloned().chain(variables).chain(without_dotenv).collect()
+    let raw = start.has_raw_env_files.then(|| "raw env files".to_owned());
+    start.env_files.iter().cloned().chain(variables).chain(without_dotenv).chain(raw).collect()
 }
 
 /// Removes the ways that cannot be meant as they stand: a guide may leave out a step, or the caller's shell may set variables.

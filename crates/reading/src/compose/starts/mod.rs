@@ -8,6 +8,7 @@ mod outline;
 mod proof;
 mod resolve;
 mod search;
+mod swarm;
 
 pub(super) use families::TOO_MANY_WAYS;
 

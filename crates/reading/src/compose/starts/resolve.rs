@@ -158,6 +158,8 @@ impl<'r, 'f> Resolver<'r, 'f> {
         (start.is_in_test, start.is_in_prose) = (command.is_in_test, command.is_in_prose);
         start.skips_dotenv = self.skips_dotenv(command, &start);
         start.variables = self.variables(command, &start);
+        start.unknown_variables =
+            command.unknown_variables.iter().filter(|name| self.is_used(name, &start)).cloned().collect();
         start.profiles.clone_from(&command.profiles);
         (start.routine, start.place) = (Some((command.file.clone(), command.routine.clone())), command.place);
         start.services.clone_from(&command.services);

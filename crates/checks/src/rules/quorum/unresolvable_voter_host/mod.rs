@@ -180,6 +180,9 @@ fn finding(
     for name in process.instance.container_name().into_iter().chain(process.instance.hostname()) {
         finding = finding.related_text(name, "another name of this service");
     }
+    if let Some(name) = ignored_name(cx, owner, host) {
+        finding = finding.related_text(name, "ignored by docker stack deploy");
+    }
     for (l, v) in entries {
         finding = finding.node(l.node);
         if l.node != list.node {
@@ -187,4 +190,10 @@ fn finding(
         }
     }
     Some(finding)
+}
+
+/// The `container_name` of a node in a Swarm stack, if that is `host`.
+fn ignored_name<'m>(cx: &Context<'m>, node: &Node, host: &str) -> Option<&'m Text> {
+    let command = model::swarm::deploy_command(cx.model, node.process?.deployment)?;
+    command.ignored.iter().map(|option| &option.value).find(|name| name.as_str().eq_ignore_ascii_case(host))
 }

@@ -1,5 +1,9 @@
 //! Finds the Compose projects that a command deploys to Docker Swarm.
 
+mod named_files;
+mod rendered;
+mod services;
+
 use crate::shared::compose_calls::{ComposeCall, RoutineCalls};
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
@@ -7,16 +11,19 @@ use crate::shared::{known_starts, plain_values};
 use model::launch::StackDeploy;
 use model::stage::Stages;
 use model::{DeploymentRef, Platform};
-use reading::compose::{Basis, Creates, Start};
+use named_files::{existing_paths, projects_with_files, words_in};
+use reading::compose::{self, Basis, ComposeOnly, Creates, Start};
 use reading::dotenv;
 use reading::source::role_of;
+use reading::text::fits;
+use rendered::Rendered;
 
-const DEPLOY: &str = "stack deploy";
+const DEPLOY: [&str; 2] = ["stack deploy", "docker stack up"];
 
 /// The options of `docker stack deploy` that take a value.
 const WITH_VALUE: [&str; 4] = ["--compose-file", "--orchestrator", "--resolve-image", "-c"];
 
-/// Records the command of each such project.
+/// Records the command of each such project, and changes its services to what Swarm makes of them.
 pub(super) fn find_stacks(reader: &mut Reader<'_>, model: &mut Model) {
     if !model.deployments.iter().any(|project| matches!(project.platform, Platform::Compose)) {
         return;
@@ -28,7 +35,27 @@ pub(super) fn find_stacks(reader: &mut Reader<'_>, model: &mut Model) {
             commands.entry(project).or_insert(command);
         }
     }
+    for project in model.deployments.refs() {
+        apply_rules_of_swarm(model, project, commands.get_mut(&project));
+    }
     Inferred::of_mut(model).stacks = commands;
+}
+
+fn apply_rules_of_swarm(model: &mut Model, at: DeploymentRef, command: Option<&mut StackDeploy>) {
+    let is_for_compose = is_started_with_compose(model, at);
+    let Some(project) = model.deployments.get_mut(at) else { return };
+    let has_key_of_swarm = project.processes.iter().any(|service| service.workload().swarm.is_some());
+    if command.is_none() && (is_for_compose || !has_key_of_swarm) {
+        return;
+    }
+
+    if let Some(command) = command.filter(|command| command.is_certain) {
+        command.ignored = services::ignored_options(project);
+        if !command.is_also_for_compose {
+            services::drop_ignored_options(project);
+        }
+    }
+    services::join_host_network(project);
 }
 
 fn parsed_commands(reader: &Reader<'_>, model: &Model) -> HashMap<DeploymentRef, StackDeploy> {
@@ -38,27 +65,68 @@ fn parsed_commands(reader: &Reader<'_>, model: &Model) -> HashMap<DeploymentRef,
     }
 
     let mut calls = calls_by_project(reader, model);
-    let rendered = rendered_projects(reader, model, &calls);
-    for (project, call) in &rendered {
-        calls.entry(*project).or_default().push(call);
+    let rendered = rendered::find(reader, model, &calls);
+    for one in &rendered {
+        calls.entry(one.project).or_default().push(one.deploy);
     }
 
     for (project, calls) in calls {
-        let (deploys, ups): (Vec<&ComposeCall>, Vec<_>) = calls.iter().partition(|call| call.is_stack());
-        let Some(first) = deploys.first() else { continue };
-        let name = stack_name(first).filter(|name| deploys.iter().all(|call| stack_name(call) == Some(name)));
-        let command = StackDeploy {
-            span: first.span,
-            name: name.map(str::to_owned),
-            needs_script: rendered.iter().any(|(own, _)| *own == project)
-                || reader.sources.text(first.span).contains("<("),
-            is_also_for_compose: ups.iter().any(|up| !up.is_trial)
-                || is_described_with_compose(model, project),
-            skipped_variables: skipped_variables(reader, model, project).unwrap_or_default(),
-        };
-        commands.insert(project, command);
+        let rendered = rendered.iter().find(|one| one.project == project);
+        commands.extend(
+            parsed_command(reader, model, project, &calls, rendered).map(|command| (project, command)),
+        );
     }
     commands
+}
+
+/// Sums up the `calls` that start one project, if one of them deploys a stack.
+fn parsed_command(
+    reader: &Reader<'_>,
+    model: &Model,
+    project: DeploymentRef,
+    calls: &[&ComposeCall],
+    rendered: Option<&Rendered<'_>>,
+) -> Option<StackDeploy> {
+    let (deploys, ups): (Vec<&ComposeCall>, Vec<_>) = calls.iter().partition(|call| call.is_stack());
+    let first = deploys.first()?;
+    let name = stack_name(first).filter(|name| deploys.iter().all(|call| stack_name(call) == Some(name)));
+    let reads_input = first.values("-f").any(|file| matches!(file, "-" | "/dev/stdin"));
+    let files = distinct(deploys.iter().flat_map(|deploy| files_as_written(reader, model, project, deploy)));
+    Some(StackDeploy {
+        span: first.span,
+        verb: first.handover.place,
+        name: name.map(str::to_owned),
+        needs_script: rendered.is_some() || reads_input || reader.sources.text(first.span).contains("<("),
+        is_certain: !files.is_empty() || rendered.is_none_or(Rendered::is_printed_by_compose),
+        is_also_for_compose: ups.iter().any(|up| !up.is_trial) || is_described_with_compose(model, project),
+        skipped_variables: skipped_variables(reader, model, project).unwrap_or_default(),
+        compose_only: compose_only_parts(reader, &files),
+        unedited_config: rendered.and_then(|rendered| rendered.unedited_config(&reader.sources)),
+        ignored: Vec::new(),
+    })
+}
+
+/// The files of the project that `deploy` reads itself. Other commands may add files that only Compose gets.
+fn files_as_written(
+    reader: &Reader<'_>,
+    model: &Model,
+    project: DeploymentRef,
+    deploy: &ComposeCall,
+) -> Vec<FileId> {
+    let is_named = |file: &FileId| {
+        let name = path::file_name(reader.sources.name(*file));
+        let mut written = deploy.command.files.iter().map(|written| path::file_name(written));
+        written.any(|written| written.contains('.') && fits(written, name))
+    };
+    let files = model.deployments.get(project).into_iter().flat_map(|project| &project.files);
+    files.copied().filter(is_named).collect()
+}
+
+fn compose_only_parts(reader: &Reader<'_>, files: &[FileId]) -> Vec<ComposeOnly> {
+    files
+        .iter()
+        .flat_map(|file| compose::compose_only_parts(*file, reader.sources.file(*file).content()))
+        .collect()
 }
 
 /// The scripts with a `docker stack deploy` that are in another language than shell or make, such as a justfile.
@@ -67,7 +135,7 @@ fn unparsed_scripts(reader: &Reader<'_>) -> Vec<String> {
     let is_script =
         |name: &str| role_of(name).is_none() && by_name::has_commands(name) && name != "package.json";
     let mut paths = reader.files.listed(&is_script);
-    paths.retain(|path| reader.content(path).is_ok_and(|content| has_any(content.bytes(), &[DEPLOY])));
+    paths.retain(|path| reader.content(path).is_ok_and(|content| has_any(content.bytes(), &DEPLOY)));
     paths
 }
 
@@ -82,12 +150,22 @@ fn commands_in_text(
     let runs_compose = code.as_str().lines().any(|line| line.contains("compose ") && line.contains(" up"));
 
     let mut found = Vec::new();
-    for (start, _) in code.as_str().match_indices(DEPLOY) {
+    for (start, verb) in DEPLOY.iter().flat_map(|verb| code.as_str().match_indices(verb)) {
+        let span = Span::new(file, start..start + verb.len());
         let line = code.as_str().get(start..).and_then(|rest| rest.lines().next()).unwrap_or_default();
         let paths = existing_paths(reader, path::folders_above(script), &words_in(line));
         for project in projects_with_files(reader, model, &paths) {
+            // `-c <(…)` is the output of another program.
+            let as_written = model.deployments.get(project).filter(|_| !line.contains("<("));
             let command = StackDeploy {
-                span: Span::new(file, start..start + DEPLOY.len()),
+                span,
+                verb: span,
+                is_certain: true,
+                compose_only: as_written
+                    .map(|own| compose_only_parts(reader, &own.files))
+                    .unwrap_or_default(),
+                unedited_config: None,
+                ignored: Vec::new(),
                 name: None,
                 needs_script: true,
                 is_also_for_compose: runs_compose || is_started_with_compose(model, project),
@@ -120,73 +198,6 @@ fn calls_by_project<'r>(
     found
 }
 
-/// The projects whose files go through another program before a `docker stack deploy` gets them, each with that command.
-fn rendered_projects<'r>(
-    reader: &'r Reader<'_>,
-    model: &Model,
-    known: &HashMap<DeploymentRef, Vec<&ComposeCall>>,
-) -> Vec<(DeploymentRef, &'r ComposeCall)> {
-    let with_project: HashSet<Span> = known.values().flatten().map(|call| call.span).collect();
-    let mut found = Vec::new();
-    for routine in reader.calls.iter() {
-        let is_open = |call: &&ComposeCall| call.is_stack() && !with_project.contains(&call.span);
-        let Some(deploy) = routine.compose_calls().find(is_open) else { continue };
-
-        let paths = rendered_paths(reader, routine, deploy);
-        found.extend(projects_with_files(reader, model, &paths).into_iter().map(|project| (project, deploy)));
-    }
-    found
-}
-
-/// The Compose projects all of whose files are among `paths`.
-fn projects_with_files(reader: &Reader<'_>, model: &Model, paths: &HashSet<String>) -> Vec<DeploymentRef> {
-    let is_named = |file: &FileId| paths.contains(reader.sources.name(*file));
-    let mut found = Vec::new();
-    for (at, project) in model.deployments.entries() {
-        let is_compose = matches!(project.platform, Platform::Compose) && !project.files.is_empty();
-        if is_compose && project.files.iter().all(is_named) {
-            found.push(at);
-        }
-    }
-    found
-}
-
-/// The paths of the files that a routine may render for `deploy`: those of `docker compose config`, or else any that it names.
-fn rendered_paths(reader: &Reader<'_>, routine: &RoutineCalls, deploy: &ComposeCall) -> HashSet<String> {
-    let needed = reader.calls.iter().filter(|other| {
-        other.routine.file == routine.routine.file && routine.routine.needs.contains(&other.routine.name)
-    });
-    let mut calls = [routine].into_iter().chain(needed).flat_map(RoutineCalls::compose_calls);
-    let config = calls.find(|call| matches!(call.verb.as_str(), "config" | "convert"));
-    let text = reader.sources.text(routine.routine.place);
-    let written = match config {
-        Some(call) if call.command.files.is_empty() => reading::compose::default_files().collect(),
-        Some(call) => call.command.files.iter().map(String::as_str).collect(),
-        None => words_in(&text),
-    };
-    existing_paths(reader, config.unwrap_or(deploy).command.folders.iter().map(String::as_str), &written)
-}
-
-fn words_in(text: &str) -> Vec<&str> {
-    text.split(|c: char| c.is_whitespace() || "\"'<()".contains(c)).collect()
-}
-
-/// The files that the `written` paths lead to, from the first of the `folders` in which any of them exists.
-fn existing_paths<'f>(
-    reader: &Reader<'_>,
-    folders: impl Iterator<Item = &'f str>,
-    written: &[&str],
-) -> HashSet<String> {
-    for folder in folders {
-        let mut paths = HashSet::from_iter(written.iter().map(|file| path::join(folder, file)));
-        paths.retain(|path| reader.sources.find(path).is_some());
-        if !paths.is_empty() {
-            return paths;
-        }
-    }
-    HashSet::default()
-}
-
 /// Whether a guide or an env file shows that the project is started with Compose.
 fn is_described_with_compose(model: &Model, project: DeploymentRef) -> bool {
     compose_starts(model, project).any(|start| matches!(start.basis, Basis::Described | Basis::Dotenv))
@@ -212,8 +223,9 @@ fn skipped_variables(
 
     let entries = dotenv::parse(FileId(0), &content).entries;
     let mut names = HashSet::from_iter(entries.iter().map(|entry| entry.key.as_str()));
-    for (name, _) in &start.variables {
-        names.remove(name.as_str());
+    let known = start.variables.iter().map(|(name, _)| name.as_str());
+    for name in known.chain(start.unknown_variables.iter().map(String::as_str)) {
+        names.remove(name);
     }
     let mut usages = plain_values::usages(reader, &model.deployments.get(project)?.files, &[]);
     usages.retain(|usage| names.contains(usage.name.as_str()));

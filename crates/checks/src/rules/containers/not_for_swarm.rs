@@ -1,0 +1,241 @@
+//! KL638: the parts of a compose file that `docker stack deploy` rejects or ignores.
+
+use crate::base::prelude::*;
+use model::container_files::stock_image;
+use model::launch::{IgnoredKey, IgnoredOption, StackDeploy};
+use model::stage::Stages;
+use model::swarm::deploy_command;
+use reading::compose::{ComposeOnly, Feature, Starts};
+
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for project in cx.model.deployments.refs() {
+        let Some(command) = deploy_command(cx.model, project) else { continue };
+        let nodes = Vec::from_iter(cx.model.nodes_of(project));
+        let Some(first) = nodes.first() else { continue };
+
+        let mut found = compose_only_parts(command);
+        found.extend(command.unedited_config.map(unedited_config));
+        for finding in found.iter_mut().filter(|finding| finding.effect == Effect::RefusesStart) {
+            finding.cluster = cx.cluster_of(first);
+            finding.own_harm = Some(Damage::Stops(nodes.iter().map(|node| node.at).collect()));
+        }
+        found.extend(ignored_options(cx, project, command));
+        if Stages::of(cx.model).starts.get(&project).is_some_and(Starts::has_raw_env_files) {
+            found.extend(nodes.iter().flat_map(|node| raw_values(cx, node)));
+        }
+        out.extend(found.into_iter().map(|finding| finding.related(command.verb, "started like this")));
+    }
+}
+
+/// One finding for each feature and key, with all its places.
+fn compose_only_parts(command: &StackDeploy) -> Vec<Finding> {
+    let mut by_key = Groups::default();
+    for part in &command.compose_only {
+        by_key.add((part.feature, part.key.as_str()), part);
+    }
+
+    let mut found = Vec::new();
+    for parts in by_key.into_values() {
+        let Some(first) = parts.first() else { continue };
+        let mut finding = compose_only_part(first);
+        for span in
+            distinct(parts.iter().map(|part| part.span)).into_iter().filter(|span| *span != first.span)
+        {
+            finding = finding.related(span, "and here");
+        }
+        found.push(finding);
+    }
+    found
+}
+
+fn compose_only_part(ComposeOnly { feature, key, span }: &ComposeOnly) -> Finding {
+    let (problem, help) = match feature {
+        Feature::OldVersion => (
+            "rejects a file with a version below 3".to_owned(),
+            "Write version: \"3.8\". The command fails with \"unsupported Compose file version\".",
+        ),
+        Feature::Key => (format!("rejects a file with {key}"), advice_for_key(key)),
+        Feature::Conditions => (
+            "rejects a file with conditions in depends_on".to_owned(),
+            "The command fails with \"depends_on must be a list\". Swarm starts everything at once: remove depends_on, \
+             and let clients retry.",
+        ),
+        Feature::EnvFileOptions => (
+            "rejects a file with options in env_file".to_owned(),
+            "List only the path of each env file, without `path:` and its options. The file must exist.",
+        ),
+        Feature::Unquoted => (
+            format!("rejects the unquoted value of {key}"),
+            "Put the value in quotes. The command fails with \"must be a string\".",
+        ),
+        Feature::Quoted => (
+            format!("rejects a string as the value of {key}"),
+            "Write one number, without quotes. Unlike Compose, the command does not convert a string.",
+        ),
+        Feature::Interpolation => (
+            format!("rejects a `$` in the value of {key}"),
+            "Write `$$` for a dollar sign, and replace ${NAME:+text} with a variable that you export. The command fails \
+             with \"invalid interpolation format\".",
+        ),
+        Feature::NestedVariable => (
+            format!("does not expand the nested variable in the value of {key}"),
+            "Write a fixed default, or compute the value in the script and export it. The command ends a variable at the \
+             first `}`, and leaves the rest in the value.",
+        ),
+        Feature::MergeTag => (
+            format!("ignores the tag {key}"),
+            "Remove the tag, and move the value that it should replace from the earlier file to a file that the stack \
+             does not use. The command merges both values.",
+        ),
+    };
+    let finding = Finding::new(Code::KL638, *span, format!("docker stack deploy {problem}"))
+        .label("only for docker compose")
+        .help(help)
+        .key(key.as_str());
+    match feature {
+        Feature::NestedVariable | Feature::MergeTag => finding.effect(Effect::Misbehaves, None),
+        _ => finding,
+    }
+}
+
+fn advice_for_key(key: &str) -> &'static str {
+    match key {
+        "name" => {
+            "Remove it: the command line names the stack. If Compose also starts this file, set COMPOSE_PROJECT_NAME to \
+             the same name first, because the names of its volumes depend on it."
+        }
+        "include" => "Remove it, and pass each included file to the command with its own `-c`.",
+        "extends" => "Copy the keys of the other service into this one, or share them with a YAML anchor.",
+        "profiles" => "Remove it, and move the services that the stack should not run to a separate file.",
+        "cpus" => "Set the limit under deploy.resources.limits.cpus instead, in quotes.",
+        "mem_limit" => "Set the limit under deploy.resources.limits.memory instead.",
+        "mem_reservation" => "Set the value under deploy.resources.reservations.memory instead.",
+        "scale" => "Set the number under deploy.replicas instead.",
+        "volumes_from" => "List the same volumes under `volumes` of this service instead.",
+        "content" | "environment" => "Put the text into a file, and name that with `file` instead.",
+        "host_ip" => {
+            "Remove it. Swarm publishes a port on all addresses, so restrict access with a firewall."
+        }
+        _ => {
+            "Remove it, or move it to an override file that only Compose reads. The command deploys nothing until then."
+        }
+    }
+}
+
+fn unedited_config(config: Span) -> Finding {
+    Finding::new(Code::KL638, config, "docker stack deploy rejects the output of docker compose config")
+        .label("prints a top-level `name`, and published ports as strings")
+        .help(
+            "Pipe the output through `sed -e '/^name:/d' -e '/published:/s/\"//g'` first. The command fails with \
+             \"Additional property name is not allowed\".",
+        )
+        .key("name")
+}
+
+/// The values from a node's env files in which Compose would have expanded a variable or removed a comment.
+fn raw_values(cx: &Context<'_>, node: &Node) -> Vec<Finding> {
+    let Some(process) = cx.process_of(node) else { return Vec::new() };
+    // The user's own start script may expand a variable.
+    let is_stock =
+        stock_image(cx.model, node).is_some() && process.command.is_none() && process.entrypoint.is_none();
+
+    let mut found = Vec::new();
+    for variable in process.environment.iter().filter(|variable| variable.from_file) {
+        // KL014 reports quotes.
+        let Some(value) = variable.value.as_ref().filter(|value| !value.as_str().starts_with(['"', '\'']))
+        else {
+            continue;
+        };
+        let (problem, advice) = if value.as_str().contains(" #") {
+            ("keeps the comment", "Move the comment to a line of its own.")
+        } else if is_stock && has_variable(value.as_str()) {
+            (
+                "does not expand the variable",
+                "Write the value itself, or move the line to `environment` in the compose file.",
+            )
+        } else {
+            continue;
+        };
+        let message = format!("docker stack deploy {problem} in the value of {}", variable.name);
+        let finding = Finding::at(Code::KL638, value.slice(), message)
+            .label("the container gets all of this")
+            .help(format!("{advice} Unlike Compose, the command takes each line of an env file as it is."))
+            .effect(Effect::Misbehaves, None)
+            .key(variable.name.as_str())
+            .node(node);
+        found.push(finding);
+    }
+    found
+}
+
+/// Whether the text has `${NAME}` or `${NAME:-default}`. `${env:NAME}` is for a config provider of Kafka.
+fn has_variable(text: &str) -> bool {
+    text.split("${").skip(1).any(|reference| {
+        let rest = reference.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
+        starts_with_any(rest, &["}", ":-", ":?"])
+    })
+}
+
+fn ignored_options(cx: &Context<'_>, project: DeploymentRef, command: &StackDeploy) -> Vec<Finding> {
+    let mut found = Vec::new();
+    for option in &command.ignored {
+        let Some(node) = cx.model.node_of(ProcessRef { deployment: project, process: option.process }) else {
+            continue;
+        };
+        found.extend(match option.key {
+            IgnoredKey::NetworkMode => Some(host_mode(node, option)),
+            IgnoredKey::ContainerName | IgnoredKey::Address => unreachable_host(cx, node, option),
+        });
+    }
+    found
+}
+
+fn host_mode(node: &Node, option: &IgnoredOption) -> Finding {
+    let message = format!("Swarm ignores network_mode, so {node} is not on the network of its host");
+    Finding::at(Code::KL638, option.value.slice(), message)
+        .label("ignored by docker stack deploy")
+        .help(
+            "Replace it with `networks: [host]`, and declare that network at the top level: \
+             `networks: {host: {external: true}}`. Otherwise the listeners are not reachable at the address of the host.",
+        )
+        .key("network_mode")
+        .node(node)
+}
+
+/// A node that is advertised or listed as a voter by its `container_name` or its fixed address.
+fn unreachable_host(cx: &Context<'_>, node: &Node, option: &IgnoredOption) -> Option<Finding> {
+    let (process, host) = (cx.process_of(node)?, option.value.known()?);
+    let mut names = process.instance.aliases().chain(process.instance.hostname()).chain([&process.name]);
+    if names.any(|name| name.as_str() == host) {
+        return None;
+    }
+
+    let mut advertised = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
+    let (place, advice, broken): (_, _, &[FoundingCheck]) =
+        match advertised.find(|listener| listener.host.known() == Some(host)) {
+            Some(listener) => (listener.host, format!("Advertise {process} instead."), &[]),
+            None => {
+                // KL119 reports a voter whose name does not exist at all.
+                let (_, voters) = node.voters().filter(|_| cx.model.resolve(node, host) == Resolved::Own)?;
+                let voter = voters.iter().find(|voter| voter.host() == Some(host))?;
+                (
+                    voter.address.host,
+                    format!("Use {process} in controller.quorum.voters on every node."),
+                    &[FoundingCheck::Voters],
+                )
+            }
+        };
+    let (key, label) = match option.key {
+        IgnoredKey::Address => ("ipv4_address", "the container gets another address"),
+        _ => ("container_name", "other containers cannot resolve this name"),
+    };
+    let message = format!("{node} cannot be reached as {host} in a Docker Swarm stack");
+    let finding = Finding::at(Code::KL638, place, message)
+        .label(label)
+        .related_text(&option.value, "ignored by docker stack deploy")
+        .help(format!("Swarm only resolves service names. {advice}"))
+        .breaks(broken)
+        .key(key)
+        .node(node);
+    Some(finding)
+}

@@ -1,0 +1,260 @@
+//! Finds the parts of a compose file that only Compose understands. `docker stack deploy` reads the older version 3 of the format.
+//!
+//! Sources: docker/cli `cli/compose/schema/data/config_schema_v3.13.json` and `cli/compose/template/template.go`. In the paths
+//! below, `*` stands for each entry of a mapping or a list.
+
+use super::parsed::Parsed;
+use crate::source::{Content, FileId, Span};
+use crate::words::is_listed;
+use crate::yaml::{Kind, NodeId, Plain, Tree};
+
+/// A part of a compose file that `docker stack deploy` rejects or misreads.
+#[derive(Debug)]
+pub struct ComposeOnly {
+    /// Which feature of Compose it uses.
+    pub feature: Feature,
+    /// The key that it belongs to.
+    pub key: String,
+    /// The text to change.
+    pub span: Span,
+}
+
+/// A feature that `docker stack deploy` lacks.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Feature {
+    /// A `version` below 3.
+    OldVersion,
+    /// A key such as `profiles`.
+    Key,
+    /// `depends_on` as a mapping.
+    Conditions,
+    /// `env_file: [{path: kafka.env}]`
+    EnvFileOptions,
+    /// A boolean or a number in place of a string.
+    Unquoted,
+    /// A string in place of a number.
+    Quoted,
+    /// `${NAME:+text}`, or a `$` without a name.
+    Interpolation,
+    /// `${NAME:-${OTHER}}`
+    NestedVariable,
+    /// `!reset` or `!override`.
+    MergeTag,
+}
+
+/// The mappings that only accept known keys, each with these keys.
+const KEYS: [(&str, &str); 14] = [
+    ("", "configs networks secrets services version volumes"),
+    (
+        "services.*",
+        "apparmor build cap_add cap_drop cgroup_parent cgroupns_mode command configs container_name credential_spec \
+         depends_on deploy devices dns dns_search domainname entrypoint env_file environment expose external_links \
+         extra_hosts healthcheck hostname image init ipc isolation labels links logging mac_address network_mode networks \
+         no_new_privileges oom_score_adj pid ports privileged read_only restart seccomp secrets security_opt shm_size \
+         stdin_open stop_grace_period stop_signal sysctls tmpfs tty ulimits user userns_mode volumes working_dir",
+    ),
+    (
+        "services.*.deploy",
+        "endpoint_mode labels mode placement replicas resources restart_policy rollback_config update_config",
+    ),
+    ("services.*.deploy.resources.limits", "cpus memory pids"),
+    ("services.*.deploy.resources.reservations", "cpus generic_resources memory"),
+    ("services.*.networks.*", "aliases driver_opts ipv4_address ipv6_address"),
+    ("services.*.ports.*", "mode protocol published target"),
+    ("services.*.volumes.*", "bind consistency read_only source target tmpfs type volume"),
+    ("networks.*", "attachable driver driver_opts external internal ipam labels name"),
+    ("networks.*.ipam", "config driver"),
+    ("networks.*.ipam.config.*", "subnet"),
+    ("volumes.*", "driver driver_opts external labels name"),
+    ("configs.*", "external file labels name template_driver"),
+    ("secrets.*", "driver driver_opts external file labels name template_driver"),
+];
+
+/// The values that may be a string or a number, but not a boolean.
+const NOT_BOOLEAN: [&str; 9] = [
+    "services.*.environment.*",
+    "services.*.labels.*",
+    "services.*.deploy.labels.*",
+    "services.*.build.args.*",
+    "services.*.logging.options.*",
+    "networks.*.driver_opts.*",
+    "networks.*.labels.*",
+    "volumes.*.driver_opts.*",
+    "volumes.*.labels.*",
+];
+
+const STRINGS: [&str; 2] = ["services.*.deploy.resources.*.cpus", "services.*.deploy.resources.*.memory"];
+
+/// The values that must be a number, unless a variable provides them.
+const NUMBERS: [&str; 4] = [
+    "services.*.ports.*.published",
+    "services.*.ports.*.target",
+    "services.*.deploy.replicas",
+    "services.*.healthcheck.retries",
+];
+
+/// Returns the parts of a file that only Compose understands. A template or invalid YAML has none.
+pub fn compose_only_parts(file: FileId, content: &Content) -> Vec<ComposeOnly> {
+    let parsed = Parsed::new(file, content, false);
+    let is_readable = !parsed.has_template && parsed.tree.problems().is_empty();
+    let Some(&root) = parsed.tree.documents().first().filter(|_| is_readable) else { return Vec::new() };
+
+    let mut search = Search { tree: &parsed.tree, root: Field { key: "", value: root }, found: Vec::new() };
+    search.check_version();
+    search.check_keys();
+    search.check_long_forms();
+    search.check_types();
+    search.check_variables_and_tags();
+    for span in &parsed.resets {
+        search.add(Feature::MergeTag, "!reset", *span);
+    }
+    search.found
+}
+
+/// A value with its key. The items of a list have the key of that list.
+#[derive(Clone, Copy)]
+struct Field<'t> {
+    key: &'t str,
+    value: NodeId,
+}
+
+struct Search<'t> {
+    tree: &'t Tree,
+    root: Field<'t>,
+    found: Vec<ComposeOnly>,
+}
+
+impl<'t> Search<'t> {
+    fn check_version(&mut self) {
+        for field in self.fields_at(&["version"]) {
+            if self.tree.str(field.value).is_some_and(|version| version.starts_with(['1', '2'])) {
+                self.add_field(Feature::OldVersion, field);
+            }
+        }
+    }
+
+    fn check_keys(&mut self) {
+        for (path, known) in KEYS {
+            for mapping in self.fields_at(&[path]) {
+                for entry in self.tree.entries(mapping.value) {
+                    let Some(key) = self.tree.str(entry.key) else { continue };
+                    if !key.starts_with("x-") && !is_listed(key, known) {
+                        self.add(Feature::Key, key, self.tree.span(entry.key));
+                    }
+                }
+            }
+        }
+    }
+
+    fn check_long_forms(&mut self) {
+        for field in self.fields_at(&["services.*.depends_on"]) {
+            if let Some(first) = self.tree.entries(field.value).first() {
+                let value = self.tree.get(first.value, "condition").map_or(first.key, |entry| entry.value);
+                self.add_field(Feature::Conditions, Field { value, ..field });
+            }
+        }
+        for field in self.fields_at(&["services.*.env_file.*.path"]) {
+            self.add_field(Feature::EnvFileOptions, Field { key: "env_file", ..field });
+        }
+    }
+
+    fn check_types(&mut self) {
+        for field in self.fields_at(&NOT_BOOLEAN) {
+            if self.tree.plain(field.value) == Some(Plain::Bool) {
+                self.add_field(Feature::Unquoted, field);
+            }
+        }
+        for field in self.fields_at(&STRINGS) {
+            if matches!(self.tree.plain(field.value), Some(Plain::Integer | Plain::Float)) {
+                self.add_field(Feature::Unquoted, field);
+            }
+        }
+        for field in self.fields_at(&NUMBERS) {
+            if self.string(field.value).is_some_and(|text| !text.contains('$')) {
+                self.add_field(Feature::Quoted, field);
+            }
+        }
+    }
+
+    /// Visits each value where it is written, so aliases are not followed.
+    fn check_variables_and_tags(&mut self) {
+        let tree = self.tree;
+        let mut open = vec![self.root];
+        while let Some(field) = open.pop() {
+            if let Some(("!override", span)) = tree.tag(field.value) {
+                self.add(Feature::MergeTag, "!override", span);
+            }
+            match tree.kind(field.value) {
+                Kind::Mapping(pairs) => {
+                    open.extend(pairs.iter().rev().map(|&(key, value)| self.field(key, value)))
+                }
+                Kind::Sequence(items) => {
+                    open.extend(items.iter().rev().map(|&value| Field { value, ..field }))
+                }
+                Kind::Scalar(text) => {
+                    if let Some(feature) = newer_interpolation(text) {
+                        self.add_field(feature, field);
+                    }
+                }
+                Kind::Alias(_) => {}
+            }
+        }
+    }
+
+    fn fields_at(&self, paths: &[&str]) -> Vec<Field<'t>> {
+        let mut all = Vec::new();
+        for path in paths {
+            let mut fields = vec![self.root];
+            for step in path.split_terminator('.') {
+                fields = fields.into_iter().flat_map(|parent| self.children(parent)).collect();
+                fields.retain(|field| step == "*" || step == field.key);
+            }
+            all.extend(fields);
+        }
+        all
+    }
+
+    fn children(&self, parent: Field<'t>) -> Vec<Field<'t>> {
+        let entries =
+            self.tree.entries(parent.value).into_iter().map(|entry| self.field(entry.key, entry.value));
+        entries.chain(self.tree.items(parent.value).iter().map(|&value| Field { value, ..parent })).collect()
+    }
+
+    fn field(&self, key: NodeId, value: NodeId) -> Field<'t> {
+        Field { key: self.tree.str(key).unwrap_or_default(), value }
+    }
+
+    fn string(&self, node: NodeId) -> Option<&'t str> {
+        self.tree.str(node).filter(|_| self.tree.plain(node) == Some(Plain::String))
+    }
+
+    fn add_field(&mut self, feature: Feature, field: Field<'_>) {
+        self.add(feature, field.key, self.tree.span(self.tree.resolve(field.value).unwrap_or(field.value)));
+    }
+
+    fn add(&mut self, feature: Feature, key: &str, span: Span) {
+        self.found.push(ComposeOnly { feature, key: key.to_owned(), span });
+    }
+}
+
+/// Returns the first use of `$` in `text` that only Compose understands.
+fn newer_interpolation(mut text: &str) -> Option<Feature> {
+    while let Some((_, rest)) = text.split_once('$') {
+        if let Some(behind_escape) = rest.strip_prefix('$') {
+            text = behind_escape;
+        } else if let Some(braced) = rest.strip_prefix('{') {
+            let (inside, behind) = braced.split_once('}')?;
+            let operation = inside.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
+            match operation.trim_start_matches(':').chars().next() {
+                Some('+') => return Some(Feature::Interpolation),
+                Some('-') if operation.contains("${") => return Some(Feature::NestedVariable),
+                _ => text = behind,
+            }
+        } else if rest.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_') {
+            text = rest;
+        } else {
+            return Some(Feature::Interpolation);
+        }
+    }
+    None
+}

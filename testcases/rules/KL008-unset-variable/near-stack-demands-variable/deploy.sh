@@ -1,0 +1,2 @@
+: "${HOURS:?}"
+docker stack deploy -c compose.yml depot

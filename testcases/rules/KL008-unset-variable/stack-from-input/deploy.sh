@@ -1,0 +1,1 @@
+docker stack up -c - depot < compose.yml

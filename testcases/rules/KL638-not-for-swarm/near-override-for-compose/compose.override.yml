@@ -1,0 +1,4 @@
+name: depot
+services:
+  bus1:
+    cpus: 2
