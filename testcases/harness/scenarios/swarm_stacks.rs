@@ -27,7 +27,7 @@ pub(super) fn trials() -> Vec<Trial> {
 fn dotenv(c: &mut Complaints) {
     let compose = cluster().replace("${ID3:-3}", "${ID3:-2}");
     let script = |lead: &str| format!("{lead}{DEPLOY}");
-    let rows: [(&str, String, Files<'_>, &str); 22] = [
+    let rows: [(&str, String, Files<'_>, &str); 23] = [
         ("deploy.sh", script(""), &[], "error"),
         ("deploy.sh", script(". ./.env\n"), &[], "error"),
         (
@@ -39,6 +39,7 @@ fn dotenv(c: &mut Complaints) {
         ("Makefile", script("deploy:\n\t"), &[], "error"),
         ("deploy.sh", DEPLOY.replace("deploy", "up"), &[], "error"),
         ("deploy.sh", DEPLOY.replace("-c ", "-c="), &[], "error"),
+        ("deploy.sh", DEPLOY.replace("compose.yml", "<(envsubst < compose.yml)"), &[], "error"),
         ("deploy.sh", "docker stack deploy -c - shop < compose.yml".to_owned(), &[], "error"),
         ("deploy.sh", "cat compose.yml | docker stack deploy -c - shop".to_owned(), &[], "error"),
         ("deploy.sh", "envsubst < compose.yml | docker stack deploy -c - shop".to_owned(), &[], "error"),
@@ -108,7 +109,7 @@ fn compose_in_guide(c: &mut Complaints) {
     c.equal("KL101", &"error", &severity(&folder, "KL101", &[]).as_str());
 }
 
-/// Each row was given to `docker stack config`.
+/// `docker stack config` rejects or misreads each overlay that expects a warning, and accepts the others.
 fn compose_only(c: &mut Complaints) {
     let service = |keys: &str| format!("services: {{shop: {{image: shop, {keys}}}}}");
     for (overlay, expected) in [

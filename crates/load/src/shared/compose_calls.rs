@@ -106,6 +106,11 @@ impl ComposeCall {
         self.command.is_stack
     }
 
+    /// Whether it gets the output of another command as a file, as in `-c <(docker compose config)`.
+    pub(crate) fn has_process_substitution(&self, sources: &Sources) -> bool {
+        sources.text(self.span).contains("<(")
+    }
+
     /// Is it `up` or `docker stack deploy`?
     pub(crate) fn is_start(&self) -> bool {
         self.verb.as_str() == "up" || self.is_stack()
@@ -366,6 +371,13 @@ impl<'s, 'l> Search<'s, 'l> {
         (command.place, command.folders) = (Some(verb.span), self.folders(resolved));
         if let Some(input) = self.input_file(resolved).filter(|_| command.is_stack) {
             command.read_from_input(&input);
+        }
+        // `-c <(envsubst < stack.yml)`
+        if let ([only], Some(printed)) = (command.files.as_mut_slice(), &self.printed_file)
+            && command.is_stack
+            && self.sources.text(resolved.command.span).contains("<(")
+        {
+            only.clone_from(printed);
         }
         add_variables(&mut command, &variables, resolved.command.span);
         // A function of this name may add files.

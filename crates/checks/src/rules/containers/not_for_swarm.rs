@@ -126,8 +126,8 @@ fn unedited_config(config: Span) -> Finding {
     Finding::new(Code::KL638, config, "docker stack deploy rejects the output of docker compose config")
         .label("prints a top-level `name`, and published ports as strings")
         .help(
-            "Pipe the output through `sed -e '/^name:/d' -e '/published:/s/\"//g'` first. The command fails with \
-             \"Additional property name is not allowed\".",
+            "Pipe the output through `sed -e '/^name:/d' -e '/published:/s/\"//g'` first. Also remove any depends_on, \
+             which Compose prints with conditions. The command fails with \"Additional property name is not allowed\".",
         )
         .key("name")
 }
@@ -220,7 +220,7 @@ fn unreachable_host(cx: &Context<'_>, node: &Node, option: &IgnoredOption) -> Op
                 let voter = voters.iter().find(|voter| voter.host() == Some(host))?;
                 (
                     voter.address.host,
-                    format!("Use {process} in controller.quorum.voters on every node."),
+                    "Use these in controller.quorum.voters on every node.".to_owned(),
                     &[FoundingCheck::Voters],
                 )
             }

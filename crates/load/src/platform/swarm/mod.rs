@@ -49,9 +49,9 @@ fn apply_rules_of_swarm(model: &mut Model, at: DeploymentRef, command: Option<&m
         return;
     }
 
-    if let Some(command) = command.filter(|command| command.is_certain) {
+    if let Some(command) = command {
         command.ignored = services::ignored_options(project);
-        if !command.is_also_for_compose {
+        if command.is_certain && !command.is_also_for_compose {
             services::drop_ignored_options(project);
         }
     }
@@ -91,13 +91,20 @@ fn parsed_command(
     let first = deploys.first()?;
     let name = stack_name(first).filter(|name| deploys.iter().all(|call| stack_name(call) == Some(name)));
     let reads_input = first.values("-f").any(|file| matches!(file, "-" | "/dev/stdin"));
-    let files = distinct(deploys.iter().flat_map(|deploy| files_as_written(reader, model, project, deploy)));
+    let mut files =
+        distinct(deploys.iter().flat_map(|deploy| files_as_written(reader, model, project, deploy)));
+    let is_certain = !files.is_empty() || rendered.is_some_and(Rendered::is_printed_by_compose);
+    let is_rendered = rendered.is_some() || reads_input || first.has_process_substitution(&reader.sources);
+    // `-c "$FILE"` is assumed to name the only project next to the script.
+    if files.is_empty() && !is_rendered {
+        files.extend(model.deployments.get(project)?.files.first());
+    }
     Some(StackDeploy {
         span: first.span,
         verb: first.handover.place,
         name: name.map(str::to_owned),
-        needs_script: rendered.is_some() || reads_input || reader.sources.text(first.span).contains("<("),
-        is_certain: !files.is_empty() || rendered.is_none_or(Rendered::is_printed_by_compose),
+        needs_script: is_rendered,
+        is_certain: is_certain,
         is_also_for_compose: ups.iter().any(|up| !up.is_trial) || is_described_with_compose(model, project),
         skipped_variables: skipped_variables(reader, model, project).unwrap_or_default(),
         compose_only: compose_only_parts(reader, &files),

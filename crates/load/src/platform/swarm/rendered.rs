@@ -4,6 +4,7 @@ use super::named_files::{existing_paths, projects_with_files, words_in};
 use crate::shared::compose_calls::{ComposeCall, RoutineCalls};
 use crate::shared::prelude::*;
 use model::DeploymentRef;
+use reading::text::Holes as _;
 
 /// A project that is rendered for a `docker stack deploy`.
 pub(super) struct Rendered<'r> {
@@ -22,7 +23,11 @@ pub(super) fn find<'r>(
     let with_project: HashSet<Span> = known.values().flatten().map(|call| call.span).collect();
     let mut found = Vec::new();
     for routine in reader.calls.iter() {
-        let is_open = |call: &&ComposeCall| call.is_stack() && !with_project.contains(&call.span);
+        let is_open = |call: &&ComposeCall| {
+            let is_unknown_output = call.has_process_substitution(&reader.sources)
+                && call.command.files.iter().any(|file| file.has_hole());
+            call.is_stack() && (!with_project.contains(&call.span) || is_unknown_output)
+        };
         let Some(deploy) = routine.compose_calls().find(is_open) else { continue };
 
         let config = config_call(reader, routine);
