@@ -215,6 +215,10 @@ fn hides_no_fault(file: &str, text: &str, c: &mut Complaints) {
     {
         let mut files = repository(&format!("{broken}=kept {healthy}=kept"));
         files.insert(file.to_owned(), [broken, healthy].map(|stage| text.replace('@', stage)).concat());
+        // `docker stack deploy` rejects the key `name`.
+        if text.contains("stack deploy") {
+            files.insert("compose.yml".to_owned(), base().replace("name: wood\n", ""));
+        }
         expect(&files, "", c);
 
         for (code, name, value) in FAULTS {

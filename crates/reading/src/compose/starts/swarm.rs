@@ -1,7 +1,7 @@
 //! Decides which starts read their env files as `docker stack deploy` does. Files that Compose also starts are read as Compose does.
 
 use super::search::Family;
-use super::{Creates, Start};
+use super::{Basis, Creates, Start};
 use crate::hash::HashSet;
 use crate::source::{FileId, Sources};
 
@@ -11,9 +11,7 @@ pub(super) fn agree_on_rules(family: &mut Family, sources: &Sources) {
         return;
     }
     let skipping = files_of(family, |start| start.skips_dotenv);
-    // A guide, or the search in the text of a script, often repeats the `docker stack deploy` that was parsed.
-    let reading =
-        files_of(family, |start| !start.skips_dotenv && (!start.is_stack || is_parsed_deploy(start)));
+    let reading = files_of(family, |start| !start.skips_dotenv && !is_only_text(start));
     let deployed = files_of(family, is_parsed_deploy);
     let for_compose = files_of(family, |start| !start.is_stack && start.basis.is_proved());
 
@@ -29,6 +27,11 @@ pub(super) fn agree_on_rules(family: &mut Family, sources: &Sources) {
 
 fn is_parsed_deploy(start: &Start) -> bool {
     start.is_stack && start.place.is_some()
+}
+
+/// Whether the search in text has only found a comment or a message of a script, or has repeated a `docker stack deploy`.
+fn is_only_text(start: &Start) -> bool {
+    start.place.is_none() && (start.is_stack || start.basis == Basis::Mentioned)
 }
 
 /// The files of each start that creates containers and `is_wanted`.
