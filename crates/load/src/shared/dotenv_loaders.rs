@@ -18,7 +18,7 @@ pub(crate) struct DotenvLoaders(Vec<Loader>);
 
 pub(crate) struct Loader {
     pub(crate) path: String,
-    /// Its text without comments.
+    /// Its text without comments, and without the messages that a shell script prints.
     pub(crate) text: String,
     /// The parsed commands show which of them get the variables.
     pub(crate) is_followed: bool,
@@ -36,7 +36,7 @@ impl DotenvLoaders {
         for path in distinct(paths) {
             let Ok(content) = reader.content(&path) else { continue };
             if has_any(content.bytes(), &[".env", "dotenv"]) {
-                loaders.extend(Loader::of(path, &String::from_utf8_lossy(content.bytes())));
+                loaders.extend(Loader::of(reader, path, &String::from_utf8_lossy(content.bytes())));
             }
         }
         DotenvLoaders(loaders)
@@ -60,8 +60,11 @@ impl DotenvLoaders {
 }
 
 impl Loader {
-    fn of(path: String, content: &str) -> Option<Loader> {
-        let text = comments::blank(&path, content).into_owned();
+    fn of(reader: &Reader<'_>, path: String, content: &str) -> Option<Loader> {
+        let text = match reader.sources.find(&path).filter(|_| by_name::is_sh(&path)) {
+            Some(script) => reader.code(script).to_string(),
+            None => comments::blank(&path, content).into_owned(),
+        };
         let has_other_load = text.contains("dotenv") || has_load(&text, &OTHER_LOADS);
         if !has_other_load && !has_load(&text, &PLAIN_LOADS) {
             return None;
