@@ -328,6 +328,13 @@ edits:
       - {up.sh: "«¦$NEW && DC down -v\nask() { read -r a; [ $a = y ]; }\nask && docker volume rm shop_data»\nDC up -d"}
       - {up.sh: "case $1 in\nnew) «¦docker volume inspect shop_data && docker volume rm shop_data»;;\nesac\nDC up -d"}
       - {Makefile: "up:\n«¦ifdef NEW\n\tdocker volume rm shop_data\nendif\n»\tDC up -d"}
+      - {Makefile: "up:\n«¦ifndef KEEP\n\tdocker volume rm shop_data\nendif\n»\tDC up -d", finds: KL974 shop_data}
+      - {Makefile: "up:\n«¦ifdef NEW\n\tDC down -v\nendif\n»\tDC up -d", finds: KL974 -v}
+      - {Makefile: "up:\n«¦\t$(foreach h,$(HOSTS),DC down -v;)\n»\tDC up -d", finds: KL974 -v}
+      - {Makefile: "up:\n«¦\t$(if $(NEW),DC down -v)\n»\tDC up -d", finds: KL974 -v}
+      - {Makefile: "STOP = \\\n\tDC down«¦ -v»\nup:\n\t$(STOP)\n\tDC up -d", finds: KL974 -v}
+      - {Makefile: ".ONESHELL:\nup:\n«¦\tcd site\n\tDC down -v\n\tcd ..\n»\tDC up -d"}
+      - {Makefile: "up:\n«¦\tcd site\n\tDC down -v\n\tcd ..\n»\tDC up -d", finds: KL974 -v}
       - {up.sh: "WIPE=«no¦yes»\nif [ $WIPE = yes ]; then DC down -v; fi\nDC up -d", finds: KL974 -v}
       - {up.sh: "«¦./ctl.sh new»\nDC up -d", ctl.sh: "case $1 in\nnew) DC down -v;;\nlog) DC logs;;\nesac", finds: KL974 -v}
       - {up.sh: "«¦./ctl.sh log»\nDC up -d", ctl.sh: "case $1 in\nnew) DC down -v;;\nlog) DC logs;;\nesac"}

@@ -20,6 +20,7 @@ mod input_limits;
 mod library;
 mod linter_habits;
 pub(super) mod lsp;
+mod makefiles;
 mod node_logins;
 mod node_verdicts;
 mod pipelines;
@@ -60,6 +61,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     trials.extend(compose_commands::trials());
     trials.extend(deleting_commands::trials());
     trials.extend(start_proof::trials());
+    trials.extend(makefiles::trials());
     trials.extend(reviewed_edits::trials());
     trials.extend(start_variables::trials());
     trials.extend(whole_report::trials());

@@ -376,26 +376,17 @@ pub fn left_out_script(commands: &[Command]) -> Option<Gap> {
 
 /// Parses a makefile with the variables of the files that it includes. `read` gives the text for a name.
 pub fn parse_makefile(makefile: &Text, read: &dyn Fn(&str) -> Option<String>) -> Script {
-    let mut script = parse::run(makefile::script(makefile.slice(), read).slice(), Shell::default());
-    if !script.messages.is_empty() {
-        // The span of an expanded command reaches to the lines that set its variables, across other recipes.
-        let unexpanded = makefile::unexpanded_script(makefile.slice());
-        script.messages = parse::run(unexpanded.slice(), Shell::default()).messages;
-    }
-    script
+    makefile::script(makefile.slice(), read)
 }
 
 /// The commands of a shell script or a makefile if each unknown `${NAME:-default}` has its default.
 ///
 /// A command is listed as it is written, and again for each round of a loop and each call of a function.
 pub fn parse_with_defaults(file: FileId, name: &str, bytes: &[u8]) -> Script {
-    let mut text = text_of(file, bytes);
-    if is_makefile(name) {
-        text = makefile::script(text.slice(), &|_| None);
-    }
-    let mut script = parse::run_with_defaults(text.slice(), Shell::default());
-    let repeated = parse::run_with_defaults(text.slice(), Shell { repeats: true, ..Shell::default() });
-    script.commands.extend(repeated.commands);
+    let text = text_of(file, bytes);
+    let run = if is_makefile(name) { makefile::script_with_defaults } else { parse::run_with_defaults };
+    let mut script = run(text.slice(), Shell::default());
+    script.commands.extend(run(text.slice(), Shell { repeats: true, ..Shell::default() }).commands);
     script
 }
 

@@ -380,7 +380,7 @@ fn recipes_of_a_makefile() {
     let makefile = "KAFKA ?= broker\nTOPICS = $(shell ls)\n\ntopics: up ## makes them\n\t@docker exec $(KAFKA) kafka-topics \\\n\t  --create --topic a$$X\n\
                     \t-rm ${TOPICS} $@\nup: ; docker compose up\n";
     let script = parse_file(FileId(0), "dev/Makefile", makefile.as_bytes());
-    assert_eq!(told(&script), ["broker: kafka-topics|--create|--topic|a?", "rm|?|?"]);
+    assert_eq!(told(&script), ["broker: kafka-topics|--create|--topic|a?", "rm|?|?", "docker|compose|up"]);
     let span = script.commands.last().unwrap().words.first().unwrap().text.span();
-    assert_eq!(makefile.get(span.range()), Some("rm"));
+    assert_eq!(makefile.get(span.range()), Some("docker"));
 }

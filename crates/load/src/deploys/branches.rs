@@ -99,7 +99,7 @@ pub(super) fn is_in_reset(command: &Command) -> bool {
     names.any(|name| Purpose::of(name) == Some(Purpose::Reset))
 }
 
-/// Is this place in a target of make between `ifdef` or `ifeq` and its `endif`? The script of a makefile does not show that.
+/// Is this place in a target of make between `ifdef` or `ifeq` and its `endif`?
 pub(super) fn is_in_make_conditional(sources: &Sources, target: &Routine, place: Span) -> bool {
     if !reading::source::is_makefile(sources.name(place.file)) || !target.place.contains(place) {
         return false;

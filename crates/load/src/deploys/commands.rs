@@ -124,8 +124,9 @@ impl StepReader<'_, '_> {
             if shell.is_test && matches!(effect, Effect::Start(_)) {
                 continue;
             }
-            let is_excused =
-                shell.is_test || branches::is_in_reset(command) || self.is_optional_in_make(&effect, place);
+            let is_excused = shell.is_test
+                || branches::is_in_reset(command)
+                || command.is_conditional && self.is_optional_in_make(&effect, place);
             let mut machine = match (&self.entered, &effect) {
                 (Some(entered), _) => entered.machine.clone(),
                 // `DOCKER_HOST` does not move a plain `rm` to that host.

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::references::without_tags;
 use super::yaml_fields::{at, nodes_below};
 use super::yaml_parts::{is_command, pairs};
-use knowledge::script::{self, Command, Script};
+use knowledge::script::{self, Command, Script, makefile};
 use model::commands::Origin;
 use reading::hash::HashMap;
 use reading::source::{FileId, Sources, Span, path};
@@ -221,6 +221,7 @@ pub(crate) fn targets(sources: &Sources, file: FileId, script: &Script, code: &T
     // The other words may come from a variable further up.
     let last_byte = |command: &Command| command.words.iter().map(|word| word.span.range().end).max();
 
+    let has_one_shell = makefile::has_one_shell(code.slice());
     let mut targets: Vec<Routine> = Vec::new();
     let mut end = 0;
     for line in code.as_str().split_inclusive('\n') {
@@ -238,19 +239,25 @@ pub(crate) fn targets(sources: &Sources, file: FileId, script: &Script, code: &T
             continue;
         }
 
-        // make starts a shell for each line.
         let Some(target) = targets.last_mut() else { continue };
         let mut own = Script::default();
         while let Some(command) = commands.next_if(|command| last_byte(command) <= Some(end)) {
             own.commands.push(command.clone());
         }
-        target.shells.push(Shell { origin: Origin::Target, steps: vec![Step::of(own)], ..Shell::default() });
+        // Without `.ONESHELL`, make starts a shell for each line.
+        if !has_one_shell || target.shells.is_empty() {
+            target.shells.push(Shell { origin: Origin::Target, ..Shell::default() });
+        }
+        if let Some(shell) = target.shells.last_mut() {
+            shell.steps.push(Step::of(own));
+        }
     }
     targets
 }
 
-/// The target and the prerequisites in `deploy: pull stop`.
+/// The target and the prerequisites in `deploy: pull stop`. A command may follow a semicolon.
 fn rule(line: &str) -> Option<(&str, &str)> {
+    let line = line.split(';').next()?;
     if line.starts_with(char::is_whitespace) || line.starts_with('.') || line.contains('=') {
         return None;
     }

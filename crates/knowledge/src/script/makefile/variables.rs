@@ -2,7 +2,9 @@
 //!
 //! From "Target-specific Variable Values" in the manual of GNU make: such a value also applies to the target's prerequisites.
 
-use super::lines::{Assignment, Line, assignment, lines};
+use super::assignments::{Assignment, assignment, changed_indirectly};
+use super::lines::Line;
+use super::parts::lines;
 use reading::hash::{HashMap, HashSet};
 use reading::text::{Slice, Text};
 use reading::words::contains_any;
@@ -54,6 +56,10 @@ impl Variables {
             }
         }
 
+        for name in changed_indirectly(makefile.as_str()) {
+            variables.global.remove(name);
+            variables.of_targets.remove(name);
+        }
         for (name, values) in &variables.of_targets {
             let setters = values.keys().map(String::as_str);
             variables.heirs.entry(name.clone()).or_insert_with(|| all_prerequisites(setters, &prerequisites));

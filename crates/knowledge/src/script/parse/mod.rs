@@ -16,6 +16,7 @@ mod numbers;
 mod output;
 mod parameters;
 mod parts;
+pub(super) mod recipes;
 mod redirection;
 mod repeat;
 mod shells;

@@ -1,0 +1,217 @@
+//! Decides which branches of `ifeq`, `ifneq`, `ifdef` and `ifndef` make takes.
+//!
+//! From "Conditional Parts of Makefiles" in the manual of GNU make: a condition has the values that its variables have at that line.
+
+use super::assignments::{assignment, changed_indirectly, is_in_name};
+use super::lines::included;
+use super::references;
+use crate::script::environment::may_be_given;
+use reading::hash::HashMap;
+use reading::text::Slice;
+use reading::words::contains_any;
+
+/// The longest value that is expanded, in bytes; stops `A := $(A)$(A)`.
+const LONGEST_VALUE: usize = 256;
+
+/// When make reads a line, from the most to the least likely.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Taken {
+    #[default]
+    Always,
+    /// Unless the caller sets a variable.
+    ByDefault,
+    /// The condition depends on a function such as `$(shell …)`, or on an included file.
+    Unknown,
+    /// Only if the caller sets a variable, as in `make MODE=prod`.
+    OnRequest,
+    /// The condition has no variable, as in `ifeq (0,1)`.
+    Never,
+}
+
+impl Taken {
+    fn opposite(self) -> Taken {
+        match self {
+            Taken::Always => Taken::Never,
+            Taken::ByDefault => Taken::OnRequest,
+            Taken::Unknown => Taken::Unknown,
+            Taken::OnRequest => Taken::ByDefault,
+            Taken::Never => Taken::Always,
+        }
+    }
+}
+
+/// The lines between two directives of a conditional.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Branch {
+    /// Tells the branch from the others of its makefile. 0 for the lines outside of all conditionals.
+    pub(super) number: usize,
+    pub(super) taken: Taken,
+}
+
+/// A conditional whose `endif` is not reached yet.
+struct Conditional {
+    current: Branch,
+    /// When make gets past the current branch, to the next `else`.
+    rest: Taken,
+}
+
+/// Follows the conditionals of a makefile, line by line.
+#[derive(Default)]
+pub(super) struct Conditions<'c> {
+    open: Vec<Conditional>,
+    branch_count: usize,
+    /// The values that the variables have if the caller sets none. `None` for an unknown value.
+    values: HashMap<&'c str, Option<String>>,
+    /// A variable that is not among the `values` may be set, too.
+    may_have_others: bool,
+}
+
+impl<'c> Conditions<'c> {
+    /// The innermost branch at the current line.
+    pub(super) fn branch(&self) -> Branch {
+        self.open.last().map(|conditional| conditional.current).unwrap_or_default()
+    }
+
+    /// Applies a line such as `ifdef A`, `else` or `endif`. Returns `false` for any other line.
+    pub(super) fn follow_directive(&mut self, line: &str) -> bool {
+        let (word, rest) = first_word(without_comment(line));
+        let (reached, holds) = match word {
+            "endif" => {
+                self.open.pop();
+                return true;
+            }
+            "else" => {
+                let Some(earlier) = self.open.pop() else { return true };
+                let (word, rest) = first_word(rest);
+                (earlier.rest, self.test(word, rest).unwrap_or(Taken::Always))
+            }
+            _ => {
+                let Some(holds) = self.test(word, rest) else { return false };
+                (self.branch().taken, holds)
+            }
+        };
+        self.branch_count += 1;
+        let current = Branch { number: self.branch_count, taken: reached.max(holds) };
+        self.open.push(Conditional { current, rest: reached.max(holds.opposite()) });
+        true
+    }
+
+    /// Applies what a line outside of the recipes does to the variables.
+    pub(super) fn follow_statement(&mut self, line: Slice<'c>) {
+        let (text, taken) = (line.as_str(), self.branch().taken);
+        if taken > Taken::Unknown {
+            return;
+        }
+        // If a plain `make` stops at `$(error …)`, the caller has to set variables.
+        if included(text).next().is_some() || contains_any(text, &["$(eval", "${eval", "$(error"]) {
+            return self.forget_values();
+        }
+        self.values.extend(changed_indirectly(text).map(|name| (name, None)));
+
+        let Some(assigned) = assignment(line) else { return };
+        let name = assigned.name.as_str();
+        if assigned.is_default && (self.values.contains_key(name) || self.may_be_set_elsewhere(name)) {
+            return;
+        }
+        let value = self.assigned_value(text).filter(|_| taken < Taken::Unknown);
+        self.values.insert(name, value);
+    }
+
+    /// Makes all variables unknown.
+    pub(super) fn forget_values(&mut self) {
+        (self.values, self.may_have_others) = (HashMap::default(), true);
+    }
+
+    /// `None` unless `word` starts a condition.
+    fn test(&self, word: &str, arguments: &str) -> Option<Taken> {
+        let holds = match word {
+            "ifdef" | "ifndef" => self.value(arguments).map(|value| !value.is_empty()),
+            "ifeq" | "ifneq" => self.are_equal(arguments),
+            _ => return None,
+        };
+        let has_variable = word.ends_with("def") || arguments.contains('$');
+        let taken = if has_variable { Taken::ByDefault } else { Taken::Always };
+        Some(match holds {
+            None => Taken::Unknown,
+            Some(holds) if holds == word.starts_with("ifn") => taken.opposite(),
+            Some(_) => taken,
+        })
+    }
+
+    fn are_equal(&self, arguments: &str) -> Option<bool> {
+        let (left, right) = operands(arguments)?;
+        Some(self.expand(left)? == self.expand(right)?)
+    }
+
+    /// Only `:=` expands its references at once. White space at the end is part of a value.
+    fn assigned_value(&self, line: &str) -> Option<String> {
+        let (lead, value) = without_comment(line).split_once('=')?;
+        let is_deferred = value.contains('$') && !lead.ends_with(':');
+        if is_deferred || lead.ends_with(['+', '!']) {
+            return None;
+        }
+        self.expand(value.trim_start().trim_end_matches('\r'))
+    }
+
+    fn expand(&self, text: &str) -> Option<String> {
+        if text.contains('\\') {
+            return None;
+        }
+        let (mut expanded, mut done) = (String::new(), 0);
+        for reference in references::find(text) {
+            expanded.push_str(text.get(done..reference.start)?);
+            done = reference.end;
+            let inside = references::inside(text.get(reference)?);
+            match inside.strip_prefix("strip ").filter(|argument| argument.starts_with('$')) {
+                Some(argument) => {
+                    let value = self.value(references::inside(argument))?;
+                    expanded.push_str(&Vec::from_iter(value.split_whitespace()).join(" "));
+                }
+                None => expanded.push_str(self.value(inside)?),
+            }
+        }
+        expanded.push_str(text.get(done..)?);
+        (expanded.len() <= LONGEST_VALUE).then_some(expanded)
+    }
+
+    /// The value of a variable, which is empty if nothing sets it. `None` for an unknown value, and for the call of a function.
+    fn value(&self, name: &str) -> Option<&str> {
+        match self.values.get(name) {
+            Some(value) => value.as_deref(),
+            None => (name.chars().all(is_in_name) && !self.may_be_set_elsewhere(name)).then_some(""),
+        }
+    }
+
+    /// make has variables of its own, such as `MAKECMDGOALS`, and takes others from the environment, such as `USER`.
+    fn may_be_set_elsewhere(&self, name: &str) -> bool {
+        let is_of_make = name.starts_with("MAKE") || name.starts_with('.') || name == "CURDIR";
+        self.may_have_others || is_of_make || may_be_given(name)
+    }
+}
+
+/// `a` and `b` in `(a, b)` and in `"a" 'b'`.
+fn operands(arguments: &str) -> Option<(&str, &str)> {
+    if let Some(inside) = arguments.strip_prefix('(') {
+        let inside = inside.strip_suffix(')')?;
+        let (left, right) = inside.split_at_checked(references::position_outside(inside, &[','])?)?;
+        return Some((left.trim_end(), right.strip_prefix(',')?.trim_start()));
+    }
+    let (left, rest) = quoted(arguments)?;
+    Some((left, quoted(rest.trim_start())?.0))
+}
+
+/// The text between the quotes with which `text` begins, and the rest.
+fn quoted(text: &str) -> Option<(&str, &str)> {
+    let quote = text.chars().next().filter(|sign| matches!(sign, '"' | '\''))?;
+    text.strip_prefix(quote)?.split_once(quote)
+}
+
+fn first_word(line: &str) -> (&str, &str) {
+    let line = line.trim();
+    let (word, rest) = line.split_at(line.find([' ', '\t', '(']).unwrap_or(line.len()));
+    (word, rest.trim_start())
+}
+
+fn without_comment(line: &str) -> &str {
+    references::position_outside(line, &['#']).and_then(|end| line.get(..end)).unwrap_or(line)
+}

@@ -1,0 +1,135 @@
+//! Splits a makefile into statements and recipe lines, each with the branch that it is in.
+
+use super::assignments::{assignment, defined_name};
+use super::conditions::{Branch, Conditions, Taken};
+use super::lines::{Line, for_targets, included};
+use super::references::position_outside;
+use reading::text::Slice;
+
+/// A line of a makefile, with the lines that a backslash joins to it.
+#[derive(Clone, Copy)]
+pub(super) struct Part<'c> {
+    pub(super) text: Slice<'c>,
+    /// What the line is a command of. `None` for a statement, such as an assignment or the first line of a rule.
+    pub(super) recipe: Option<Recipe<'c>>,
+    pub(super) branch: Branch,
+}
+
+/// The commands of one rule, or of one `define`.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Recipe<'c> {
+    /// Tells the recipe from the others of its makefile.
+    pub(super) number: usize,
+    /// Empty for a `define`, because any rule may use it.
+    pub(super) targets: &'c str,
+    /// The name of the `define`.
+    pub(super) variable: Option<&'c str>,
+}
+
+/// The lines outside of the recipes, without comments and the directives of conditionals. The text of a `define` is left out,
+/// unless an `$(eval)` may make lines of it.
+pub fn lines(makefile: Slice<'_>) -> Vec<Line<'_>> {
+    let statements = split(makefile).into_iter().filter(|part| part.recipe.is_none());
+    statements.map(|part| Line { text: part.text.trim(), is_conditional: part.branch.number > 0 }).collect()
+}
+
+/// The parts in their order, without those that make never reads.
+pub(super) fn split(makefile: Slice<'_>) -> Vec<Part<'_>> {
+    let mut splitter = Splitter { has_eval: makefile.as_str().contains("$(eval"), ..Splitter::default() };
+    let mut start = 0;
+    let mut end = 0;
+    for line in makefile.as_str().split('\n') {
+        end += line.len() + 1;
+        let backslashes = line.trim_end_matches('\r').bytes().rev().take_while(|byte| *byte == b'\\').count();
+        if backslashes.is_multiple_of(2) || end > makefile.as_str().len() {
+            splitter.add(makefile.range(start..end - 1));
+            start = end;
+        }
+    }
+    splitter.parts
+}
+
+#[derive(Default)]
+struct Splitter<'c> {
+    parts: Vec<Part<'c>>,
+    conditions: Conditions<'c>,
+    /// The latest rule or `define`.
+    recipe: Recipe<'c>,
+    /// No assignment has ended the latest rule. Elsewhere, a tab may only indent a statement.
+    is_in_rule: bool,
+    is_in_define: bool,
+    has_eval: bool,
+}
+
+impl<'c> Splitter<'c> {
+    fn add(&mut self, line: Slice<'c>) {
+        let text = line.as_str();
+        if text.starts_with('\t') && (self.is_in_rule || self.is_in_define) {
+            return self.push(line, Some(self.recipe));
+        }
+        if self.is_in_define {
+            self.is_in_define = text.trim_start().split([' ', '\t', '\r', '#']).next() != Some("endef");
+            if !self.is_in_define || !self.has_eval {
+                return;
+            }
+        }
+        if text.trim().is_empty() || text.trim_start().starts_with('#') {
+            return;
+        }
+        if !self.conditions.follow_directive(text) {
+            self.add_statement(line);
+        }
+    }
+
+    fn add_statement(&mut self, line: Slice<'c>) {
+        let text = line.as_str();
+        self.conditions.follow_statement(line);
+        if let Some(name) = defined_name(text) {
+            self.recipe = Recipe { number: self.recipe.number + 1, targets: "", variable: Some(name) };
+            (self.is_in_rule, self.is_in_define) = (false, true);
+            if self.has_eval {
+                // The conditions in the text are only evaluated later.
+                self.conditions.forget_values();
+            }
+            return;
+        }
+
+        let is_export = matches!(text.split_whitespace().next(), Some("export" | "unexport"));
+        if is_export || assignment(line).is_some() || included(text).next().is_some() {
+            // A line that make skips does not end the rule.
+            self.is_in_rule &= self.conditions.branch().taken >= Taken::Unknown;
+            return self.push(line, None);
+        }
+        // A macro such as `$(call RULE,up)` may have started a rule.
+        if text.starts_with('\t') {
+            return self.push(line, Some(self.recipe));
+        }
+        match for_targets(line.trim()) {
+            Some((targets, rest)) if assignment(rest).is_none() => self.add_rule(line, targets),
+            _ => self.push(line, None),
+        }
+    }
+
+    /// The first command may follow a semicolon: `up: pull ; docker compose up`.
+    fn add_rule(&mut self, line: Slice<'c>, targets: &'c str) {
+        let text = line.as_str();
+        if !self.is_in_define {
+            self.recipe = Recipe { number: self.recipe.number + 1, targets, variable: None };
+            self.is_in_rule = true;
+        }
+        match position_outside(text, &[';', '#']).filter(|at| text.as_bytes().get(*at) == Some(&b';')) {
+            Some(at) => {
+                self.push(line.range(0..at), None);
+                self.push(line.range(at + 1..text.len()), Some(self.recipe));
+            }
+            None => self.push(line, None),
+        }
+    }
+
+    fn push(&mut self, text: Slice<'c>, recipe: Option<Recipe<'c>>) {
+        let branch = self.conditions.branch();
+        if branch.taken != Taken::Never {
+            self.parts.push(Part { text, recipe, branch });
+        }
+    }
+}

@@ -1,0 +1,133 @@
+//! The scripts that make gives to its shells.
+//!
+//! From "Recipe Execution" in the manual of GNU make: each line gets a new shell, unless the makefile has the target `.ONESHELL`.
+
+use super::conditions::Taken;
+use super::parts::{Part, split};
+use super::references;
+use super::variables::Variables;
+use reading::hash::HashSet;
+use reading::text::{Slice, Text};
+
+/// The deepest nesting of `$(foreach …)` and `$(if …)` in which commands are read.
+const MOST_FUNCTIONS: usize = 4;
+
+/// Whether all lines of a recipe run in the same shell.
+pub fn has_one_shell(makefile: Slice<'_>) -> bool {
+    makefile.as_str().contains(".ONESHELL") && split(makefile).iter().any(asks_for_one_shell)
+}
+
+fn asks_for_one_shell(part: &Part<'_>) -> bool {
+    part.recipe.is_none()
+        && part.branch.taken <= Taken::Unknown
+        && part.text.trim().as_str().starts_with(".ONESHELL")
+}
+
+/// The script of each shell. A variable is replaced if it has one plain value in that recipe; others are unknown.
+pub(super) fn shells(parts: &[Part<'_>], variables: &Variables) -> Vec<Text> {
+    let has_one_shell = parts.iter().any(asks_for_one_shell);
+    let exported = exported_names(parts);
+
+    let mut shells: Vec<Text> = Vec::new();
+    let mut previous = None;
+    for part in parts {
+        let Some(recipe) = part.recipe else { continue };
+        // An exported `define` is a whole script, as in `bash -c "$$SCRIPT"`.
+        let shares_shell = has_one_shell || recipe.variable.is_some_and(|name| exported.contains(name));
+        if previous.replace(recipe.number) != Some(recipe.number) || !shares_shell {
+            shells.push(Text::at(part.text.span()));
+        }
+        if let Some(script) = shells.last_mut() {
+            Expansion { variables, targets: recipe.targets, depth: 0 }
+                .push(script, without_prefixes(part.text));
+            script.push_decoded("\n", part.text.span());
+        }
+    }
+    shells
+}
+
+fn exported_names<'c>(parts: &[Part<'c>]) -> HashSet<&'c str> {
+    let statements = parts.iter().filter(|part| part.recipe.is_none());
+    let lists = statements.filter_map(|part| part.text.trim().as_str().strip_prefix("export "));
+    lists.flat_map(str::split_whitespace).collect()
+}
+
+/// The prefixes mean: do not print the command, ignore its failure, always run it.
+fn without_prefixes(line: Slice<'_>) -> Slice<'_> {
+    let text = line.as_str();
+    line.range(text.len() - text.trim_start_matches(['\t', ' ', '@', '-', '+']).len()..text.len())
+}
+
+/// What the references in a recipe line depend on.
+#[derive(Clone, Copy)]
+struct Expansion<'e> {
+    variables: &'e Variables,
+    targets: &'e str,
+    /// How many functions are around the text.
+    depth: usize,
+}
+
+impl Expansion<'_> {
+    /// Appends `line` as make gives it to the shell.
+    fn push(self, script: &mut Text, line: Slice<'_>) {
+        let mut done = 0;
+        for place in references::find(line.as_str()) {
+            push_literal(script, line.range(done..place.start));
+            done = place.end;
+            self.push_reference(script, line.range(place));
+        }
+        push_literal(script, line.range(done..line.as_str().len()));
+    }
+
+    fn push_reference(self, script: &mut Text, reference: Slice<'_>) {
+        if reference.as_str() == "$$" {
+            return script.push(reference.range(1..2));
+        }
+        if let Some(value) = self.variables.value(references::inside(reference.as_str()), self.targets) {
+            return script.push(value.slice());
+        }
+        match commands_in(reference).filter(|_| self.depth < MOST_FUNCTIONS && is_at_command(script)) {
+            Some(commands) => Expansion { depth: self.depth + 1, ..self }.push(script, commands),
+            None => script.push_hole(reference.span()),
+        }
+    }
+}
+
+/// The commands in `$(foreach NAME,LIST,COMMANDS)` or `$(if CONDITION,COMMANDS)`, which may delete data.
+///
+/// `None` if the result depends on how often they run, as it does for a cluster id.
+fn commands_in(reference: Slice<'_>) -> Option<Slice<'_>> {
+    let call = references::inside(reference.as_str());
+    let (function, arguments) = call.split_once(' ')?;
+    let (rest, length) = match function {
+        _ if call.contains("kafka-storage") => return None,
+        "foreach" => behind_comma(behind_comma(arguments)?).map(|rest| (rest, rest.len()))?,
+        "if" if !call.contains("--create") => {
+            let rest = behind_comma(arguments)?;
+            (rest, references::position_outside(rest, &[',']).unwrap_or(rest.len()))
+        }
+        _ => return None,
+    };
+    let start = "$(".len() + call.len() - rest.len();
+    Some(reference.range(start..start + length))
+}
+
+fn behind_comma(arguments: &str) -> Option<&str> {
+    arguments.get(references::position_outside(arguments, &[','])? + 1..)
+}
+
+fn is_at_command(script: &Text) -> bool {
+    let before = script.as_str().trim_end_matches([' ', '\t']);
+    let before = before.strip_suffix("\\\n").map_or(before, |line| line.trim_end_matches([' ', '\t']));
+    before.is_empty() || before.ends_with(['\n', ';', '&'])
+}
+
+/// make removes the tab with which a continued line begins.
+fn push_literal(script: &mut Text, text: Slice<'_>) {
+    let mut done = 0;
+    for (line_end, _) in text.as_str().match_indices("\n\t") {
+        script.push(text.range(done..line_end + 1));
+        done = line_end + 2;
+    }
+    script.push(text.range(done..text.as_str().len()));
+}
