@@ -180,6 +180,23 @@ impl Node {
         Some(OwnLogin { user, password: entry.option("password").map(str::to_owned), place, key })
     }
 
+    /// Where the password of a `user` is written, given the PLAIN `module` of the listener. For Bitnami, the list of all passwords.
+    #[doc(hidden)]
+    pub fn written_password<'n>(
+        &'n self,
+        listener: &str,
+        module: &Module<'n>,
+        user: &str,
+    ) -> Option<Slice<'n>> {
+        if self.has_bitnami_users(listener) {
+            return self.variable("KAFKA_CLIENT_PASSWORDS").map(|(_, passwords)| passwords.slice());
+        }
+        // In a JAAS file, the module's place is only the name of its section.
+        let whole = module.place.text().slice();
+        let rest = whole.range(module.place.bounds().start..whole.as_str().len());
+        Some(rest.range(jaas::place_of_option(rest.as_str(), &format!("user_{user}"))?))
+    }
+
     /// Do Bitnami's scripts write the users of this listener, from variables such as `KAFKA_CLIENT_USERS`?
     pub fn has_bitnami_users(&self, listener: &str) -> bool {
         let key = || format!("listener.name.{}.plain.sasl.jaas.config", listener.to_lowercase());

@@ -4,6 +4,7 @@
 
 mod added_nodes;
 mod adoption;
+mod changed_passwords;
 mod cli;
 mod compose_commands;
 mod copied_nodes;
@@ -62,6 +63,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     trials.extend(deleting_commands::trials());
     trials.extend(start_proof::trials());
     trials.extend(makefiles::trials());
+    trials.extend(changed_passwords::trials());
     trials.extend(reviewed_edits::trials());
     trials.extend(start_variables::trials());
     trials.extend(whole_report::trials());

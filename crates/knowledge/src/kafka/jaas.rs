@@ -3,6 +3,8 @@
 //! Follows Kafka's `JaasConfig` and the JVM's `sun.security.provider.ConfigFile`. Both use `java.io.StreamTokenizer`: it has two
 //! kinds of quotes and three kinds of comments, and numbers are not words.
 
+use std::ops::Range;
+
 /// The contents of `sasl.jaas.config`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entry {
@@ -68,6 +70,25 @@ pub fn parse(text: &str) -> Result<Entry, &'static str> {
             return Err("names more than one login module");
         }
         found = Some(Entry { module, options });
+    }
+}
+
+/// The position of an option's value in `text`, without its quotes. The search ends with the current section of a JAAS file.
+pub fn place_of_option(text: &str, key: &str) -> Option<Range<usize>> {
+    let mut tokens = Tokens::new(text);
+    let mut found = None;
+    loop {
+        match tokens.next() {
+            Token::End | Token::Other('}') => return found,
+            Token::Word(word) if word == key && tokens.next() == Token::Other('=') => {
+                tokens.next();
+                let (before, left) = tokens.last();
+                let (start, end) = (text.len() - before, text.len() - left);
+                let quotes = usize::from(text.get(start..end)?.starts_with(['"', '\'']));
+                found = Some(start + quotes..(end - quotes).max(start + quotes));
+            }
+            _ => {}
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 use super::{Diagnostic, Fix, Label, Secrets, mask, secrets};
 use reading::hash::HashMap;
 use reading::source::{FileId, Sources, Span};
-use reading::text::HOLE;
+use reading::text::{HOLE, Slice};
 
 /// A label quotes this many characters of a rendered value.
 const LONGEST: usize = 100;
@@ -114,6 +114,23 @@ fn traced(label: &Label, sources: &Sources, secrets: &Secrets<'_>) -> Label {
 /// The text of a label where a value gets the `variable`.
 pub(crate) fn used_through(variable: &str) -> String {
     format!("used here through {variable}")
+}
+
+/// The place to mark for a text that may be part of a password. If a variable supplies the text, that is the variable's name, because a
+/// marked value would be printed.
+pub(crate) fn name_or_value(sources: &Sources, text: Slice<'_>) -> Span {
+    let value = text.span();
+    if text.uses().all(|usage| value.contains(usage.span) || usage.span.contains(value)) {
+        return value;
+    }
+    let file = sources.file(value.file);
+    let line_start = file.lines().get(file.line_of(value.start)).map_or(0, |start| *start as usize);
+    let lead = file.bytes().get(line_start..value.range().start).unwrap_or_default();
+
+    let is_in_name = |byte: &&u8| byte.is_ascii_alphanumeric() || **byte == b'_';
+    let end = value.range().start - lead.iter().rev().take_while(|byte| !is_in_name(byte)).count();
+    let length = lead.iter().rev().skip_while(|byte| !is_in_name(byte)).take_while(is_in_name).count();
+    Span::new(value.file, end - length..end)
 }
 
 /// A rendered file is not on the disk, so no fix can edit it.

@@ -22,7 +22,9 @@ pub(super) fn once_per_value<'m, V: Ord>(
 
         let group = (finding.current_severity(), was);
         let shared = match groups.remove(&group) {
-            Some(first) => first.related(finding.primary.span, "here too"),
+            Some(first) => {
+                first.related(finding.primary.span, "here too").related_if(finding.to_change, "here too")
+            }
             None => finding,
         };
         groups.insert(group, shared.node(pair.new));

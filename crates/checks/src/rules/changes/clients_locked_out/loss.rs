@@ -1,5 +1,6 @@
 //! What a broker no longer offers to the clients of one of its earlier listeners.
 
+use super::changed_line::{self, Users};
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::rollout::peer::mechanisms;
@@ -36,6 +37,14 @@ pub(super) enum Loss<'m> {
 pub(super) struct Lost<'m> {
     pub(super) loss: Loss<'m>,
     pub(super) place: Slice<'m>,
+    /// The value that has changed, if `place` only names the listener.
+    pub(super) changed: Option<Slice<'m>>,
+}
+
+impl<'m> Lost<'m> {
+    fn at(place: Slice<'m>, loss: Loss<'m>) -> Lost<'m> {
+        Lost { loss, place, changed: None }
+    }
 }
 
 pub(super) fn of<'m>(
@@ -56,29 +65,28 @@ pub(super) fn of<'m>(
     let mapped = pair.new.protocols().and_then(|(_, map)| map.get(name));
     let place = mapped.map_or(new.opened.entry, |mapped| mapped.entry);
     if was != is {
-        return Some(vec![Lost { loss: Loss::Protocol { was, is }, place }]);
+        return Some(vec![Lost::at(place, Loss::Protocol { was, is })]);
     }
 
     let mut losses = Vec::new();
     if old_name != name {
-        losses.push(Lost { loss: Loss::Name(name), place: new.opened.entry });
+        losses.push(Lost::at(new.opened.entry, Loss::Name(name)));
     }
     if let (Some(was), Some(is)) = (old.listener.host(), new.listener.host())
         && address::is_loopback(is)
         && !address::is_loopback(was)
     {
-        losses.push(Lost { loss: Loss::Host(is), place: new.listener.entry });
+        losses.push(Lost::at(new.listener.entry, Loss::Host(is)));
     }
     if let Some(port) = unpublished_port(cx, pair, old, new) {
-        losses.push(Lost { loss: Loss::Unpublished(port), place: new.listener.entry });
+        losses.push(Lost::at(new.listener.entry, Loss::Unpublished(port)));
     }
     if is == "SSL" && pair.old.is_complete() && pair.old.requires_certificate(old_name).is_none() {
         let required = pair.new.requires_certificate(name);
-        losses.extend(required.map(|setting| Lost { loss: Loss::Certificate, place: setting.place() }));
+        losses.extend(required.map(|setting| Lost::at(setting.place(), Loss::Certificate)));
     }
     if is.starts_with("SASL_") {
-        let logins = lost_logins(pair, old_name, name).unwrap_or_default();
-        losses.extend(logins.into_iter().map(|loss| Lost { loss, place }));
+        losses.extend(lost_logins(pair, old_name, name, place).unwrap_or_default());
     }
     Some(losses)
 }
@@ -130,45 +138,54 @@ fn unpublished_port(
 fn closed<'m>(old: &AdvertisedListener<'_>, listeners: &[AdvertisedListener<'m>]) -> Option<Lost<'m>> {
     if let Some(new) = listeners.iter().find(|new| new.opened.name == old.opened.name) {
         let loss = Loss::Port { was: old.listener.port()?, is: new.listener.port()? };
-        return Some(Lost { loss, place: new.listener.entry });
+        return Some(Lost::at(new.listener.entry, loss));
     }
 
     let setting = listeners.first()?.setting;
     let is_open_list = list::filled(setting.value.slice()).any(|entry| entry.as_str().starts_with(HOLE));
-    (!is_open_list).then(|| Lost { loss: Loss::Listener, place: setting.place() })
+    (!is_open_list).then(|| Lost::at(setting.place(), Loss::Listener))
 }
 
-fn lost_logins<'m>(Pair { old, new }: Pair<'m>, old_name: &str, name: &str) -> Option<Vec<Loss<'m>>> {
-    let enabled = mechanisms(new, name)?;
+/// `place` names the listener.
+fn lost_logins<'m>(
+    pair: Pair<'m>,
+    old_name: &'m str,
+    name: &'m str,
+    place: Slice<'m>,
+) -> Option<Vec<Lost<'m>>> {
+    let enabled = mechanisms(pair.new, name)?;
     let (kept, dropped): (Vec<_>, Vec<_>) =
-        mechanisms(old, old_name)?.into_iter().partition(|one| enabled.contains(one));
+        mechanisms(pair.old, old_name)?.into_iter().partition(|one| enabled.contains(one));
     let keeps_another = !kept.is_empty();
 
-    let mut losses = Vec::from_iter(dropped.into_iter().map(|name| Loss::Mechanism { name, keeps_another }));
-    if kept.contains(&"PLAIN") {
-        losses.extend(lost_users(Pair { old, new }, old_name, name).unwrap_or_default());
+    let changed = pair.new.enabled_mechanisms(name).map(Setting::place);
+    let lost = |name| Lost { loss: Loss::Mechanism { name, keeps_another }, place, changed };
+    let mut losses = Vec::from_iter(dropped.into_iter().map(lost));
+    if kept.contains(&"PLAIN")
+        && let Some((was, is)) = Users::of(pair.old, old_name).zip(Users::of(pair.new, name))
+    {
+        losses.extend(lost_users(&was, &is, place));
     }
     Some(losses)
 }
 
 /// Leaves out the user of the nodes themselves, which KL961 is about.
-fn lost_users(Pair { old, new }: Pair<'_>, old_name: &str, name: &str) -> Option<Vec<Loss<'static>>> {
-    let (was, is) = (old.module(old_name, "PLAIN")?.entry, new.module(name, "PLAIN")?.entry);
-    let kept: HashSet<_> = is.options.iter().collect();
+fn lost_users<'m>(was: &Users<'_>, is: &Users<'m>, place: Slice<'m>) -> Vec<Lost<'m>> {
+    let kept: HashSet<_> = is.module.entry.options.iter().collect();
 
     let mut losses = Vec::new();
-    for (key, password) in was.options.iter().filter(|option| !kept.contains(option)) {
+    for (key, password) in was.module.entry.options.iter().filter(|option| !kept.contains(option)) {
         let Some(user) = key.as_deref().and_then(|key| key.strip_prefix("user_")) else { continue };
-        if was.option("username") == Some(user) {
+        if was.module.entry.option("username") == Some(user) {
             continue;
         }
-        match new.answer(name, &Login { mechanism: "PLAIN", user, password: Some(password) }) {
-            Answer::Refused(refusal) if refusal.why == Misfit::User => {
-                losses.push(Loss::User(user.to_owned()))
-            }
-            Answer::Refused(_) => losses.push(Loss::Password(user.to_owned())),
-            Answer::Accepted | Answer::Unknown => {}
-        }
+        let login = Login { mechanism: "PLAIN", user, password: Some(password) };
+        let Answer::Refused(refusal) = is.node.answer(is.listener, &login) else { continue };
+        let (loss, changed) = match refusal.why {
+            Misfit::User => (Loss::User(user.to_owned()), changed_line::of_user(was, is, user)),
+            _ => (Loss::Password(user.to_owned()), changed_line::of_password(was, is, user)),
+        };
+        losses.push(Lost { loss, place, changed: Some(changed) });
     }
-    Some(losses)
+    losses
 }

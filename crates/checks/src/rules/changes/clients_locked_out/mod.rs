@@ -1,5 +1,6 @@
 //! KL972: clients with the earlier settings lose each broker that restarts.
 
+mod changed_line;
 mod loss;
 pub(super) mod passwords_shifted;
 mod words;
@@ -61,7 +62,7 @@ impl<'m> Judge<'_, 'm> {
             let is_sudden = !is_for_brokers && leaves_no_way(pair, name, &lost.loss);
             let severity =
                 if !is_local && (client.is_some() || is_sudden) { Severity::Warning } else { Severity::Info };
-            findings.push(words::finding(name, &lost, client).severity(severity));
+            findings.push(words::finding(self.cx, name, &lost, client).severity(severity));
         }
         Some(Found {
             was: (),

@@ -1,10 +1,12 @@
 //! What a finding says about each loss.
 
 use super::loss::{Loss, Lost};
+use crate::base::diagnostic::trace::{name_or_value, used_through};
 use crate::base::prelude::*;
 
 /// `client` is a program of the earlier files that it hits.
-pub(super) fn finding(listener: &str, Lost { loss, place }: &Lost<'_>, client: Option<&str>) -> Finding {
+pub(super) fn finding(cx: &Context<'_>, listener: &str, lost: &Lost<'_>, client: Option<&str>) -> Finding {
+    let Lost { loss, place, changed } = lost;
     let change = match loss {
         Loss::Listener => "is removed".to_owned(),
         Loss::Name(name) => format!("is renamed to {name}"),
@@ -52,13 +54,38 @@ pub(super) fn finding(listener: &str, Lost { loss, place }: &Lost<'_>, client: O
     };
 
     let who = client.map_or(anybody.to_owned(), |name| format!("the client {name}"));
-    Finding::at(Code::KL972, *place, format!("the listener {listener} {change}, which locks out {who}"))
-        .label(if matches!(loss, Loss::Listener) {
-            format!("had {listener}")
-        } else {
-            "this listener".to_owned()
-        })
-        .help(outcome)
-        .advise(advice)
-        .key("listeners")
+    let finding =
+        Finding::at(Code::KL972, *place, format!("the listener {listener} {change}, which locks out {who}"))
+            .label(if matches!(loss, Loss::Listener) {
+                format!("had {listener}")
+            } else {
+                "this listener".to_owned()
+            })
+            .help(outcome)
+            .advise(advice)
+            .key("listeners");
+    match changed {
+        Some(changed) => at_changed_line(cx, finding, *changed, label_of_change(loss)),
+        None => finding,
+    }
+}
+
+/// The label of the listener stays, so that baselines and comments there still apply.
+fn at_changed_line(cx: &Context<'_>, mut finding: Finding, changed: Slice<'_>, label: String) -> Finding {
+    let place = name_or_value(cx.sources, changed);
+    finding.to_change = Some(place);
+    finding = finding.related(place, label);
+    for usage in changed.uses().filter(|usage| !place.contains(usage.span)) {
+        finding = finding.related(usage.span, used_through(&usage.name));
+    }
+    finding
+}
+
+fn label_of_change(loss: &Loss<'_>) -> String {
+    match loss {
+        Loss::Mechanism { name, .. } => format!("had {name}"),
+        Loss::User(user) => format!("had the user {user}"),
+        Loss::Password(user) => format!("changes the password of {user}"),
+        _ => "changed here".to_owned(),
+    }
 }
