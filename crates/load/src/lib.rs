@@ -52,6 +52,8 @@ mod test_data;
 
 mod size_limits;
 
+mod source_files;
+
 mod deploy_effects;
 mod deploys;
 

@@ -8,7 +8,7 @@ use crate::shared::prelude::*;
 use crate::{
     application, commands, container, deploy_effects, deploys, discover, doubts, example_variables, group,
     hole_sources, host, node_inputs, overlooked_nodes, partial_input, project_names, referenced_paths,
-    release, saved_state, select, setup_scripts, size_limits, start_environments, test_data,
+    release, saved_state, select, setup_scripts, size_limits, source_files, start_environments, test_data,
     unknown_variables, unread, working_directories,
 };
 use model::finished::{Finished, View};
@@ -185,6 +185,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     doubts::add(&mut reader, &mut model, &clusters, &manifests.objects);
     size_limits::add(&mut reader, &mut model, &clusters);
     unread::comments::add_rest(&mut reader, &mut model);
+    source_files::note(&reader.sources, &model, &mut notes);
 
     model.deletions = discover::deletions::read(files, &normalised);
 

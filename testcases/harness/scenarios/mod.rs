@@ -31,6 +31,7 @@ mod project_names;
 mod render;
 mod reviewed_edits;
 mod safety_nets;
+mod source_files;
 mod spare_server_files;
 mod stages;
 mod start_proof;
@@ -64,6 +65,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     trials.extend(start_proof::trials());
     trials.extend(makefiles::trials());
     trials.extend(changed_passwords::trials());
+    trials.extend(source_files::trials());
     trials.extend(reviewed_edits::trials());
     trials.extend(start_variables::trials());
     trials.extend(whole_report::trials());
