@@ -4,6 +4,7 @@
 
 mod added_nodes;
 mod adoption;
+mod changed_passwords;
 mod cli;
 mod compose_commands;
 mod copied_nodes;
@@ -20,6 +21,7 @@ mod input_limits;
 mod library;
 mod linter_habits;
 pub(super) mod lsp;
+mod makefiles;
 mod node_logins;
 mod node_verdicts;
 mod pipelines;
@@ -29,6 +31,7 @@ mod project_names;
 mod render;
 mod reviewed_edits;
 mod safety_nets;
+mod source_files;
 mod spare_server_files;
 mod stages;
 mod start_proof;
@@ -60,6 +63,9 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     trials.extend(compose_commands::trials());
     trials.extend(deleting_commands::trials());
     trials.extend(start_proof::trials());
+    trials.extend(makefiles::trials());
+    trials.extend(changed_passwords::trials());
+    trials.extend(source_files::trials());
     trials.extend(reviewed_edits::trials());
     trials.extend(start_variables::trials());
     trials.extend(whole_report::trials());
