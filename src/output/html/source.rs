@@ -52,7 +52,8 @@ fn drawn_labels(diagnostic: &Diagnostic) -> impl Iterator<Item = (&Label, bool)>
 
 fn lines(view: &View<'_>, d: &Diagnostic, label: &Label, with_context: bool) -> String {
     let line = view.file.line_of(label.span.start);
-    let around = usize::from(with_context);
+    // KL972 marks a password in `.env`, where the next line may have a part of it, or the previous password.
+    let around = usize::from(with_context && d.code != engine::diagnostic::Code::KL972);
     let last = (line + around).min(view.file.lines().len().saturating_sub(1));
     let mut out = String::new();
     for number in (line.saturating_sub(around)..=last).filter(|n| *n == line || view.is_context(*n)) {

@@ -332,6 +332,8 @@ edits:
       - {Makefile: "up:\n«¦ifdef NEW\n\tDC down -v\nendif\n»\tDC up -d", finds: KL974 -v}
       - {Makefile: "up:\n«¦\t$(foreach h,$(HOSTS),DC down -v;)\n»\tDC up -d", finds: KL974 -v}
       - {Makefile: "up:\n«¦\t$(if $(NEW),DC down -v)\n»\tDC up -d", finds: KL974 -v}
+      - {Makefile: "up:\n«¦\t$(if $(KEEP),true,DC down -v)\n»\tDC up -d", finds: KL974 -v}
+      - {Makefile: "STOP = cd $$PWD && \\\n\tDC down«¦ -v»\nup:\n\t$(STOP)\n\tDC up -d", finds: KL974 -v}
       - {Makefile: "STOP = \\\n\tDC down«¦ -v»\nup:\n\t$(STOP)\n\tDC up -d", finds: KL974 -v}
       - {Makefile: ".ONESHELL:\nup:\n«¦\tcd site\n\tDC down -v\n\tcd ..\n»\tDC up -d"}
       - {Makefile: "up:\n«¦\tcd site\n\tDC down -v\n\tcd ..\n»\tDC up -d", finds: KL974 -v}

@@ -27,6 +27,9 @@ const ASSIGNMENTS: &[Row] = &[
     ("ID = <b>\ndefine ID\n<a>\nendef\nall:\n\tF1 <a>\n\tF2 $(ID)", UNKNOWN),
     ("ID = <b>\nall:\n\t$(eval ID := <a>)\n\tF1 <a>\n\tF2 $(ID)", UNKNOWN),
     ("ID = <b>\nifndef OLD\n\tID = <a>\nendif\nall:\n\tF1 <a>\n\tF2 $(ID)", UNKNOWN),
+    ("ID = <b>\nid:\n\t$(eval ID := <a>)\nall: id\n\tF1 <a>\n\tF2 $(ID)", UNKNOWN),
+    ("ID = <b>\nother:\n\t$(eval ID := <a>)\nall:\n\tF1 <a>\n\tF2 $(ID)", DIFFERS),
+    ("ID = <b>\nifdef X\n\tID = <a>\nendif\nall:\n\tF1 <a>\n\tF2 $(ID)", DIFFERS),
     ("HINT = run \\\n\tF2 <b>\nall:\n\tF1 <a>\n\tF2 <a>", OK),
     ("all:\n\tF1 <a>\n\tF2 $(ID)\n\tenv \\\n  ID=<b>", UNKNOWN),
 ];

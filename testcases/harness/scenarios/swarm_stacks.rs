@@ -14,6 +14,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("stacks::variables from the caller", variables_from_caller),
         trial("stacks::a guide that starts Compose reads .env", compose_in_guide),
         trial("stacks::what only Compose accepts", compose_only),
+        trial("stacks::a file that the command does not get", other_file),
         trial("stacks::the output of docker compose config", output_of_compose),
         trial("stacks::the commands of a plan", commands),
         trial("stacks::the command is in a justfile or a makefile", other_callers),
@@ -93,6 +94,7 @@ fn variables_from_caller(c: &mut Complaints) {
         ("deploy.sh", "set -eu\nlogger \"$ID3\"\n", "none"),
         ("Makefile", "ifndef ID3\n$(error no id)\nendif\ndeploy:\n\t", "none"),
         (".github/workflows/deploy.yml", workflow, "none"),
+        ("deploy.sh", "[ -n \"$ID3\" ] && logger given\n", "error"),
         ("deploy.sh", ": \"${OTHER:?}\"\n", "error"),
         ("deploy.sh", "# : \"${ID3:?}\"\n", "error"),
         ("deploy.sh", ". ./.env\n: \"${ID3:?}\"\n", "error"),
@@ -136,6 +138,21 @@ fn compose_only(c: &mut Complaints) {
         let script = ("deploy.sh", "docker stack deploy -c compose.yml -c shop.yml shop");
         let folder = written(&[("compose.yml", &cluster()), ("shop.yml", &overlay), script]);
         c.equal(&overlay, &expected, &severity(&folder, "KL638", &[]).as_str());
+    }
+}
+
+/// The file has a top-level `name`, which only matters if the command gets this file unchanged.
+fn other_file(c: &mut Complaints) {
+    for (file, script, expected) in [
+        ("deploy.sh", DEPLOY.to_owned(), "warning"),
+        ("deploy.sh", format!("sed -i '/^name:/d' compose.yml\n{DEPLOY}"), "none"),
+        ("deploy.sh", DEPLOY.replace("compose.yml", "/tmp/compose.yml"), "none"),
+        ("deploy.sh", DEPLOY.replace("compose.yml", "\"$1\""), "none"),
+        ("deploy.sh", format!("scp stack.yml prod:compose.yml\nssh prod {DEPLOY}"), "none"),
+        ("justfile", format!("deploy:\n    cd swarm && {DEPLOY}"), "none"),
+    ] {
+        let folder = written(&[("compose.yml", &format!("name: shop\n{}", cluster())), (file, &script)]);
+        c.equal(&script, &expected, &severity(&folder, "KL638", &[]).as_str());
     }
 }
 

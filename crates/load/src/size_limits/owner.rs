@@ -95,6 +95,12 @@ fn by_side_of_pipeline(levels: &[Vec<String>]) -> Option<Owner> {
     if !levels.iter().take(HEADING + 1).flatten().any(|word| word.ends_with("rdkafka")) {
         return None;
     }
+    // A key such as `fetch.message.max.bytes`, or a heading that is only `producer`, says more than the section.
+    let is_for_consumer = levels.first().is_some_and(|key| last_of(CONSUMER, key).is_some());
+    if is_for_consumer || levels.iter().any(|level| matches!(level.as_slice(), [word] if word == "producer"))
+    {
+        return None;
+    }
     levels.iter().rev().find_map(|level| match level.first()?.as_str() {
         "sources" | "input" | "inputs" => Some(Owner::Other),
         "sinks" | "output" | "outputs" => Some(Owner::Producer),
@@ -113,7 +119,10 @@ fn by_words(name: &Name, level: &[String], distance: usize, is_below_kafka: bool
     if last_of(PRODUCER, level) > last_of(CONSUMER, level) {
         return Some(Owner::Producer);
     }
-    if has(CONSUMER) || (distance <= HEADING && has(PROSE)) {
+    // `sources.orders.config` configures a consumer.
+    let is_source =
+        name.is_shared() && distance >= HEADING && level.first().is_some_and(|word| word == "sources");
+    if is_source || has(CONSUMER) || (distance <= HEADING && has(PROSE)) {
         return Some(Owner::Other);
     }
     if has(OUTPUT) && is_below_kafka {

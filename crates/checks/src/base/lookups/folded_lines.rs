@@ -1,7 +1,8 @@
 //! The line breaks that YAML has turned into spaces, which makes one shell command out of several.
 
 use crate::base::prelude::*;
-use knowledge::script::syntax_error;
+use knowledge::image::scripts::mentions_entrypoint;
+use knowledge::script::{is_kafka_tool, is_utility, syntax_error};
 
 /// A shell script in which YAML has joined lines.
 pub(crate) struct FoldedScript {
@@ -35,17 +36,46 @@ impl FoldedScript {
         syntax_error(&self.unfolded).is_none()
     }
 
-    /// The advice to write `|`, unless that would split a command whose options continue on the next line.
+    /// The advice to write `|`, unless that may cut a command off from its arguments on the next line.
     pub(crate) fn literal_block_advice(&self) -> Option<&'static str> {
-        let continues_command = |join: &usize| {
-            let (before, after) = self.unfolded.split_at_checked(*join).unwrap_or_default();
-            let last_word = before.rsplit([' ', '\n']).next().unwrap_or_default();
-            let ends_with_option = last_word.starts_with("--") && !last_word.contains(['=', ';']);
-            ends_with_option || after.trim_start().starts_with(['-', '>', '<'])
-        };
-        let works =
-            self.header.is_some() && self.is_valid_unfolded() && !self.joins.iter().any(continues_command);
+        let works = self.header.is_some()
+            && self.is_valid_unfolded()
+            && self.joins.iter().all(|join| self.is_between_commands(*join));
         works.then_some("Write `|` in place of `>`, so that YAML keeps the line breaks.")
+    }
+
+    /// Whether the line after `join` plainly starts a new command.
+    pub(crate) fn is_between_commands(&self, join: usize) -> bool {
+        let (before, after) = self.unfolded.split_at_checked(join).unwrap_or_default();
+        let last = before.split_whitespace().next_back().unwrap_or(";");
+        let next = after.split([' ', '\n', ';']).find(|word| !word.is_empty()).unwrap_or("#");
+        if last.ends_with([';', '&', '|']) || matches!(last, "do" | "else" | "then") {
+            return true;
+        }
+
+        let lacks_operand = last == "exec" || last.starts_with("--") && !last.contains('=');
+        let program = path::file_name(next);
+        let is_keyword = matches!(
+            next,
+            "case"
+                | "do"
+                | "done"
+                | "elif"
+                | "else"
+                | "esac"
+                | "fi"
+                | "for"
+                | "if"
+                | "then"
+                | "until"
+                | "while"
+        );
+        let is_assignment = next.split_once('=').is_some_and(|(name, _)| !name.contains(['.', '-', '/']));
+        let is_program = is_utility(program)
+            || is_kafka_tool(program)
+            || by_name::is_sh(program)
+            || mentions_entrypoint(next);
+        !lacks_operand && (is_keyword || is_assignment || is_program || next.starts_with('#'))
     }
 
     /// How to separate two commands that YAML has joined.

@@ -32,3 +32,9 @@ impl<'m> Projects<'m> {
 pub(crate) fn in_one_project<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
     cluster.complete && is_in_one_project(cx.model, cluster)
 }
+
+/// Whether a variable such as `REGISTRY` only reaches a container because the project's `.env` is also its `env_file`.
+pub(crate) fn is_only_for_scripts(cx: &Context<'_>, name: &str, value: &Text) -> bool {
+    path::file_name(cx.sources.name(value.file())) == ".env"
+        && !contains_any(name, &["KAFKA_", "CLUSTER_ID", "CONNECT_"])
+}

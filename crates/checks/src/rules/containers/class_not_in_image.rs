@@ -3,6 +3,7 @@
 //! Sources: confluentinc/kafka-images, whose cp-kafka lacks the plugins of cp-server; the Dockerfiles of the other images, which have
 //! Kafka's own classes only.
 
+use crate::base::lookups::jvm;
 use crate::base::prelude::*;
 use model::container_files::{are_all_shown, copied, stock_image};
 use model::started::Started;
@@ -90,6 +91,10 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 fn sets_class_path(node: &Node, process: &Process) -> bool {
     let is_class_path = |name: &Text| name.as_str() == "CLASSPATH";
+    let mut options = jvm::variables(node).flat_map(|(_, value)| jvm::options(value));
+    if options.any(|option| matches!(option.as_str(), "-cp" | "-classpath")) {
+        return true;
+    }
     if let Some(entry) = &node.entry {
         return entry.rest.iter().any(|variable| is_class_path(&variable.name));
     }

@@ -1,5 +1,6 @@
 //! KL638: the parts of a compose file that `docker stack deploy` rejects or ignores.
 
+use crate::base::lookups::projects::is_only_for_scripts;
 use crate::base::prelude::*;
 use model::container_files::stock_image;
 use model::launch::{IgnoredKey, IgnoredOption, StackDeploy};
@@ -146,6 +147,9 @@ fn raw_values(cx: &Context<'_>, node: &Node) -> Vec<Finding> {
         else {
             continue;
         };
+        if is_only_for_scripts(cx, variable.name.as_str(), value) {
+            continue;
+        }
         let (problem, advice) = if value.as_str().contains(" #") {
             ("keeps the comment", "Move the comment to a line of its own.")
         } else if is_stock && has_variable(value.as_str()) {

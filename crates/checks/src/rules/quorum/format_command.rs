@@ -51,11 +51,11 @@ fn explain_joined_lines(cx: &Context<'_>, node: &Node, found: &mut [Finding]) {
 
     for finding in found.iter_mut().filter(|finding| finding.code == Code::KL126) {
         let place = finding.primary.span;
-        let starts_line = folded.joins.iter().any(|join| {
+        let starts_command = folded.joins.iter().any(|join| {
             let space = script.slice().range(*join..join + 1).span();
-            (space.file, space.end) == (place.file, place.start)
+            (space.file, space.end) == (place.file, place.start) && folded.is_between_commands(*join)
         });
-        if starts_line && !cx.sources.text(place).starts_with('-') {
+        if starts_command {
             let help = format!(
                 "{} Otherwise this command is passed to kafka-storage format as arguments, and the node does not start.",
                 folded.advice()

@@ -105,7 +105,8 @@ fn plain_start(node: &Node, process: &Process) -> Option<Text> {
     }
     let script = &Started::of(process).script;
     let may_format =
-        script.mentions_any(&["kafka-storage", "StorageTool", "meta.properties"]) || uses_entrypoint(script);
+        script.mentions_any(&["kafka-storage", "StorageTool", "KafkaDockerWrapper", "meta.properties"])
+            || uses_entrypoint(script);
     let start = script.server_starts().pop().filter(|_| are_all_shown(node) && !may_format)?;
     Some(start.program)
 }

@@ -17,15 +17,17 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             continue;
         }
 
-        if let Some(script) = script::inline_script(&words)
-            && let Some(finding) = in_script(cx, process, &script)
+        // With further words, the shell only gets a part of the command, which KL627 reports.
+        let is_whole = |script: &Text| words.last().is_some_and(|last| last.span() == script.span());
+        if let Some(script) = script::inline_script(&words).filter(is_whole)
+            && let Some(finding) = in_inline_script(cx, process, node, &script)
         {
-            out.push(with_harm(cx, finding, process, node, &script));
+            out.push(finding);
         } else if node.is_some() {
             for (path, script) in called_scripts(cx, process) {
                 let Some(finding) = unparsable(cx, process, &script) else { continue };
                 if is_meant_to_start(cx, &script) && !may_change_before_start(process, path, &script) {
-                    out.push(with_harm(cx, finding, process, node, &script));
+                    out.push(stops_nodes(cx, finding, process, node));
                 }
             }
         }
@@ -60,37 +62,57 @@ fn called_scripts<'p>(cx: &Context<'_>, process: &'p Process) -> Vec<(&'p str, T
     scripts
 }
 
-/// Whether the container edits the script at `path`, or a tool fills in its `{{ … }}`.
+/// Whether the container edits the script at `path`, or a tool fills in a part of it.
 fn may_change_before_start(process: &Process, path: &str, script: &Text) -> bool {
     let mut written = Started::of(process).script.commands.iter().filter_map(script::written_by).flatten();
-    let code = script::without_prose(script);
     written.any(|file| path::file_name(file.as_str()) == path::file_name(path))
-        || code.known().is_none_or(|code| contains_any(code, &["{{", "{%", "%{", "<%"]))
+        || script::without_prose(script).known().is_none()
+        || has_placeholder(script)
 }
 
-fn in_script(cx: &Context<'_>, process: &Process, script: &Text) -> Option<Finding> {
-    let Some(folded) = FoldedScript::of(cx, script) else { return unparsable(cx, process, script) };
-    let finding = folded_into_comment(process, script, &folded)
-        .or_else(|| unparsable(cx, process, script))
-        .or_else(|| start_as_argument(process, script, &folded))?;
-    Some(match folded.header.filter(|_| folded.is_valid_unfolded()) {
-        Some(header) => finding.related(header, "joins the lines below with spaces"),
-        None => finding,
-    })
+/// Whether a script has a part that is not meant for the shell, such as `{{ host }}`, `#{Host}#` or `<EXTERNAL_IP>`.
+fn has_placeholder(script: &Text) -> bool {
+    let code = script::without_prose(script);
+    // `sort <in >out` has a space before its `>`.
+    let is_name = |inside: &str| {
+        inside.starts_with(char::is_alphabetic) && !inside.ends_with(' ') && !inside.contains('\n')
+    };
+    let mut bracketed = code.as_str().split('<').skip(1).filter_map(|rest| Some(rest.split_once('>')?.0));
+    script.as_str().contains("}#")
+        || contains_any(code.as_str(), &["{{", "{%", "%{", "<%"])
+        || bracketed.any(is_name)
 }
 
-/// A command that was meant to start Kafka stops its nodes. Any other command, such as one that creates topics, only fails itself.
-fn with_harm(
+fn in_inline_script(
     cx: &Context<'_>,
-    finding: Finding,
     process: &Process,
     node: Option<&Node>,
     script: &Text,
-) -> Finding {
-    if node.is_none() && !is_meant_to_start(cx, script) {
-        return finding;
+) -> Option<Finding> {
+    let folded = FoldedScript::of(cx, script);
+    let in_comment = folded.as_ref().and_then(|folded| folded_into_comment(process, script, folded));
+    // A comment below the start of Kafka only hides later commands, such as one that creates a topic.
+    let still_starts = in_comment.is_some() && starts_kafka(script);
+    let mut finding = in_comment
+        .or_else(|| unparsable(cx, process, script))
+        .or_else(|| start_as_argument(process, script, folded.as_ref()?))
+        .filter(|_| !has_placeholder(script))?;
+
+    if let Some(header) = folded.filter(FoldedScript::is_valid_unfolded).and_then(|folded| folded.header) {
+        finding = finding.related(header, "joins the lines below with spaces");
     }
-    let finding = finding.severity(Severity::Error).effect(Effect::RefusesStart, None);
+    if still_starts || node.is_none() && !is_meant_to_start(cx, script) {
+        return Some(cx.about(node, finding));
+    }
+    Some(stops_nodes(cx, finding, process, node))
+}
+
+/// Makes an error of a finding that keeps Kafka from starting in this container.
+fn stops_nodes(cx: &Context<'_>, finding: Finding, process: &Process, node: Option<&Node>) -> Finding {
+    let finding = finding
+        .severity(Severity::Error)
+        .effect(Effect::RefusesStart, None)
+        .summary(format!("the command of {process} does not start Kafka"));
     let nodes = node.map_or_else(|| nodes_in_mounted_files(cx, process), |node| vec![node]);
     nodes.into_iter().fold(finding, |finding, node| cx.about(node, finding))
 }
@@ -104,6 +126,11 @@ fn nodes_in_mounted_files<'m>(cx: &Context<'m>, process: &Process) -> Vec<&'m No
 
 fn unparsable(cx: &Context<'_>, process: &Process, script: &Text) -> Option<Finding> {
     let error = script::syntax_error(script.as_str())?;
+    // envsubst makes `$(hostname)` of `${DOLLAR}(hostname)`, and BOSH and Concourse fill in `((name))`.
+    let (before, rest) = script.as_str().split_at_checked(error.token.start)?;
+    if rest.starts_with("((") || rest.starts_with('(') && before.ends_with(['(', '}', HOLE]) {
+        return None;
+    }
     let earlier = script::parse_words(script.slice().range(0..error.valid_length));
     if !earlier.commands.iter().all(lets_script_continue) {
         return None;
@@ -119,12 +146,9 @@ fn unparsable(cx: &Context<'_>, process: &Process, script: &Text) -> Option<Find
         }
         _ => advice,
     };
-    let finding = Finding::at(Code::KL017, token, message)
-        .label(label)
-        .help(format!(
-            "{advice} The shell exits with a syntax error, and does not run the rest of the command."
-        ))
-        .summary(format!("the start command of {process} has a syntax error"));
+    let finding = Finding::at(Code::KL017, token, message).label(label).help(format!(
+        "{advice} The shell exits with a syntax error, and does not run the rest of the command."
+    ));
     Some(finding)
 }
 
@@ -178,8 +202,14 @@ fn folded_into_comment(process: &Process, script: &Text, folded: &FoldedScript) 
             format!("{process} does not run the commands after this comment, because YAML joins them to it");
         let finding = Finding::new(Code::KL017, Span { end, ..*comment }, message)
             .label("the following lines become part of this comment")
-            .help(advice)
-            .summary(format!("the start command of {process} is commented out"));
+            .help(advice);
+        let hidden = script.as_str().get(*join..).unwrap_or_default();
+        if hidden.split_whitespace().any(|word| word == "rm") {
+            return Some(
+                finding
+                    .advise("The comment also hides an `rm`. If that deletes Kafka's data, remove it first."),
+            );
+        }
         return Some(finding);
     }
     None
@@ -207,8 +237,7 @@ fn start_as_argument(process: &Process, script: &Text, folded: &FoldedScript) ->
         format!("{process} does not start Kafka, because YAML joins this line to the `{program}` before it");
     let finding = Finding::at(Code::KL017, line, message)
         .label(format!("treated as arguments of `{program}`"))
-        .help(folded.advice())
-        .summary(format!("the command of {process} does not start Kafka"));
+        .help(folded.advice());
     Some(finding)
 }
 
@@ -222,8 +251,11 @@ fn line_after<'t>(script: &'t Text, folded: &FoldedScript, join: usize) -> Slice
 /// Whether a script would start Kafka if YAML had not joined its lines.
 fn is_meant_to_start(cx: &Context<'_>, script: &Text) -> bool {
     let unfolded = FoldedScript::of(cx, script).map(|folded| Text::decoded(folded.unfolded, script.span()));
-    let commands = script::parse_words(unfolded.as_ref().unwrap_or(script).slice());
-    commands.own_words().any(|word| names_start(word.as_str()))
+    starts_kafka(unfolded.as_ref().unwrap_or(script))
+}
+
+fn starts_kafka(script: &Text) -> bool {
+    script::parse_words(script.slice()).own_words().any(|word| names_start(word.as_str()))
 }
 
 /// Whether `text` names Kafka's start script, or the entrypoint of an image.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::unfilled_names::unfilled_names;
 use super::{list_entries, properties, unset_variable, variable_uses};
+use crate::base::lookups::projects::is_only_for_scripts;
 use crate::base::lookups::{cost, jvm};
 use crate::base::prelude::*;
 use knowledge::image::style;
@@ -343,7 +344,14 @@ fn one(cx: &WholeRun<'_>, project: &Deployment, problem: &Problem, ours: &HashSe
             out.push(finding);
         }
         Problem::QuotedValue { value, name, service } if ours.contains(service.as_str()) => {
-            let help = if is_from_env_file(project, service, name) {
+            let is_raw = is_from_env_file(project, service, name);
+            if is_raw && is_only_for_scripts(cx, name, value) {
+                return;
+            }
+            let help = if is_raw && value.as_str().contains(' ') {
+                "Move the variable to `environment` in the compose file, or remove the quotes if no script sources this file. \
+                 Unlike Compose, `docker stack deploy` takes each line of an env file as it is."
+            } else if is_raw {
                 "Remove the quotes. Unlike Compose, `docker stack deploy` takes each line of an env file as it is."
             } else {
                 "In list form (- NAME=value), YAML does not remove these quotes. Remove them, or quote the whole entry: - 'NAME=value'."

@@ -5,7 +5,7 @@
 
 use super::conditions::{Branch, Taken};
 use super::parts::Part;
-use crate::script::{ClusterId, Command, Script, kafka_tools};
+use crate::script::{ClusterId, Command, CreateTopic, Script, kafka_tools};
 use reading::hash::{HashMap, HashSet};
 use reading::source::Span;
 use reading::text::Text;
@@ -146,14 +146,19 @@ fn branches_with_several_ids(formats: &[Formatting]) -> HashSet<usize> {
 fn foreign_topics(commands: &[Command], branches: &Branches<'_, '_>) -> Vec<usize> {
     let mut topics = Vec::new();
     for (at, command) in commands.iter().enumerate() {
-        if let Some(name) = kafka_tools::create_topic(command).and_then(|topic| topic.name) {
-            topics.push((at, name, branches.of_words(command).taken));
+        if let Some(CreateTopic { name: Some(name), replication_factor, .. }) =
+            kafka_tools::create_topic(command)
+        {
+            topics.push((at, name, branches.of_words(command).taken, replication_factor));
         }
     }
 
-    let counts = counts(topics.iter().map(|(_, name, _)| name.as_str()));
+    // Branches that agree on the replication factor of a topic are for the same cluster.
+    let variants =
+        topics.iter().map(|(_, name, _, factor)| (name.as_str(), factor.as_ref().map(Text::as_str)));
+    let counts = counts(HashSet::from_iter(variants).into_iter().map(|(name, _)| name));
     let mut foreign = Vec::new();
-    for (at, name, taken) in &topics {
+    for (at, name, taken, _) in &topics {
         let has_alternative = counts.get(name.as_str()).is_some_and(|count| *count > 1);
         // `ifdef TOPIC` around `--topic $(TOPIC)` only checks the caller's argument.
         let is_for_other_setup = *taken == Taken::OnRequest && name.known().is_some();

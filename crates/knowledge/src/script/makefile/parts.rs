@@ -29,7 +29,10 @@ pub(super) struct Recipe<'c> {
 /// The lines outside of the recipes, without comments and the directives of conditionals. The text of a `define` is left out,
 /// unless an `$(eval)` may make lines of it.
 pub fn lines(makefile: Slice<'_>) -> Vec<Line<'_>> {
-    let statements = split(makefile).into_iter().filter(|part| part.recipe.is_none());
+    // `DC = docker compose` stays known if an indented `DC += --verbose` follows in `ifdef VERBOSE`, so `$(DC) down -v` is seen.
+    let is_skipped =
+        |part: &Part<'_>| part.branch.taken == Taken::OnRequest && part.text.as_str().starts_with('\t');
+    let statements = split(makefile).into_iter().filter(|part| part.recipe.is_none() && !is_skipped(part));
     statements.map(|part| Line { text: part.text.trim(), is_conditional: part.branch.number > 0 }).collect()
 }
 
@@ -98,7 +101,7 @@ impl<'c> Splitter<'c> {
         if is_export || assignment(line).is_some() || included(text).next().is_some() {
             // A line that make skips does not end the rule.
             self.is_in_rule &= self.conditions.branch().taken >= Taken::Unknown;
-            return self.push(line, None);
+            return self.add_assignment(line);
         }
         // A macro such as `$(call RULE,up)` may have started a rule.
         if text.starts_with('\t') {
@@ -107,6 +110,20 @@ impl<'c> Splitter<'c> {
         match for_targets(line.trim()) {
             Some((targets, rest)) if assignment(rest).is_none() => self.add_rule(line, targets),
             _ => self.push(line, None),
+        }
+    }
+
+    /// A value with references is unknown where it is used. Its continued lines, such as `$(DC) down -v`, are read as commands here.
+    fn add_assignment(&mut self, line: Slice<'c>) {
+        let text = line.as_str();
+        self.push(line, None);
+        let Some(assigned) = assignment(line).filter(|assigned| assigned.value.known().is_none()) else {
+            return;
+        };
+        if let Some(first_break) = text.find("\n\t") {
+            let variable = Some(assigned.name.as_str());
+            let recipe = Recipe { targets: "", variable, ..self.recipe };
+            self.push(line.range(first_break + 1..text.len()), Some(recipe));
         }
     }
 

@@ -86,30 +86,39 @@ impl Expansion<'_> {
         if let Some(value) = self.variables.value(references::inside(reference.as_str()), self.targets) {
             return script.push(value.slice());
         }
-        match commands_in(reference).filter(|_| self.depth < MOST_FUNCTIONS && is_at_command(script)) {
-            Some(commands) => Expansion { depth: self.depth + 1, ..self }.push(script, commands),
-            None => script.push_hole(reference.span()),
+        let Some(commands) =
+            commands_in(reference).filter(|_| self.depth < MOST_FUNCTIONS && is_at_command(script))
+        else {
+            return script.push_hole(reference.span());
+        };
+        let inner = Expansion { depth: self.depth + 1, ..self };
+        let text = commands.as_str();
+        // The two branches of `$(if …)` are separate commands.
+        match references::position_outside(text, &[',']).filter(|_| reference.range(2..5).as_str() == "if ") {
+            Some(comma) => {
+                inner.push(script, commands.range(0..comma));
+                script.push_decoded("\n", commands.range(comma..comma + 1).span());
+                inner.push(script, commands.range(comma + 1..text.len()));
+            }
+            None => inner.push(script, commands),
         }
     }
 }
 
-/// The commands in `$(foreach NAME,LIST,COMMANDS)` or `$(if CONDITION,COMMANDS)`, which may delete data.
+/// The commands in `$(foreach NAME,LIST,COMMANDS)` or `$(if CONDITION,COMMANDS,COMMANDS)`, which may delete data.
 ///
 /// `None` if the result depends on how often they run, as it does for a cluster id.
 fn commands_in(reference: Slice<'_>) -> Option<Slice<'_>> {
     let call = references::inside(reference.as_str());
     let (function, arguments) = call.split_once(' ')?;
-    let (rest, length) = match function {
+    let rest = match function {
         _ if call.contains("kafka-storage") => return None,
-        "foreach" => behind_comma(behind_comma(arguments)?).map(|rest| (rest, rest.len()))?,
-        "if" if !call.contains("--create") => {
-            let rest = behind_comma(arguments)?;
-            (rest, references::position_outside(rest, &[',']).unwrap_or(rest.len()))
-        }
+        "foreach" => behind_comma(behind_comma(arguments)?)?,
+        "if" if !call.contains("--create") => behind_comma(arguments)?.trim_end_matches(','),
         _ => return None,
     };
-    let start = "$(".len() + call.len() - rest.len();
-    Some(reference.range(start..start + length))
+    let start = reference.as_str().rfind(rest)?;
+    Some(reference.range(start..start + rest.len()))
 }
 
 fn behind_comma(arguments: &str) -> Option<&str> {

@@ -4,7 +4,7 @@
 
 use super::assignments::{Assignment, assignment, changed_indirectly};
 use super::lines::Line;
-use super::parts::lines;
+use super::parts::{lines, split};
 use reading::hash::{HashMap, HashSet};
 use reading::text::{Slice, Text};
 use reading::words::contains_any;
@@ -56,15 +56,56 @@ impl Variables {
             }
         }
 
-        for name in changed_indirectly(makefile.as_str()) {
-            variables.global.remove(name);
-            variables.of_targets.remove(name);
-        }
+        variables.forget_indirect_changes(makefile, &prerequisites);
         for (name, values) in &variables.of_targets {
             let setters = values.keys().map(String::as_str);
             variables.heirs.entry(name.clone()).or_insert_with(|| all_prerequisites(setters, &prerequisites));
         }
         variables
+    }
+
+    /// Makes the variables unknown that `$(eval …)` or a directive changes. A change in a recipe only reaches the targets that need it.
+    fn forget_indirect_changes<'m>(
+        &mut self,
+        makefile: Slice<'m>,
+        prerequisites: &HashMap<&'m str, Vec<&'m str>>,
+    ) {
+        let mut changes: HashMap<&str, usize> = HashMap::default();
+        for name in changed_indirectly(makefile.as_str()) {
+            *changes.entry(name).or_default() += 1;
+        }
+        if changes.is_empty() {
+            return;
+        }
+
+        let mut changing_rules: HashMap<&str, Vec<&str>> = HashMap::default();
+        for part in split(makefile) {
+            let Some(recipe) = part.recipe.filter(|recipe| !recipe.targets.is_empty()) else { continue };
+            for name in changed_indirectly(part.text.as_str()) {
+                changing_rules.entry(name).or_default().push(recipe.targets);
+            }
+        }
+        let mut dependents: HashMap<&str, Vec<&str>> = HashMap::default();
+        for (target, needed) in prerequisites {
+            for prerequisite in needed {
+                dependents.entry(prerequisite).or_default().push(target);
+            }
+        }
+
+        for (name, count) in changes {
+            let rules = changing_rules.get(name).filter(|rules| rules.len() == count);
+            let targets = rules.map(|rules| rules.iter().flat_map(|targets| targets.split_whitespace()));
+            match targets.and_then(|targets| all_prerequisites(targets, &dependents)) {
+                Some(affected) => {
+                    let unknown = affected.into_iter().map(|target| (target, None));
+                    self.of_targets.entry(name.to_owned()).or_default().extend(unknown);
+                }
+                None => {
+                    self.global.remove(name);
+                    self.of_targets.remove(name);
+                }
+            }
+        }
     }
 
     fn set_for_targets(&mut self, targets: &str, assigned: &Assignment<'_>, line: Line<'_>) {

@@ -303,7 +303,8 @@ pub(super) fn unreplaced(container: &Value) -> Vec<(Span, String)> {
     let script = LazyCell::new(|| workload::script(container));
 
     // A shell runs the value of a variable such as Bitnami's `KAFKA_NODE_ID_COMMAND`.
-    let values = variables.iter().filter(|v| !v.str("name").ends_with("_COMMAND"));
+    let is_command = |v: &&Value| v.str("name").ends_with("_COMMAND") && !v.str("value").starts_with("${");
+    let values = variables.iter().filter(|v| !is_command(v));
     let values = values.filter_map(|v| v.text("name").zip(v.text("value")));
     for (own, value) in
         values.filter(|(own, value)| value.as_str().contains('$') && !script.mentions(own.as_str()))

@@ -12,10 +12,10 @@ use model::launch::StackDeploy;
 use model::stage::Stages;
 use model::{DeploymentRef, Platform};
 use named_files::{existing_paths, projects_with_files, words_in};
-use reading::compose::{self, Basis, ComposeOnly, Creates, Start};
+use reading::compose::{self, Basis, ComposeOnly, Creates, Feature, Start};
 use reading::dotenv;
 use reading::source::role_of;
-use reading::text::fits;
+use reading::text::Holes as _;
 use rendered::Rendered;
 
 const DEPLOY: [&str; 2] = ["stack deploy", "docker stack up"];
@@ -49,9 +49,9 @@ fn apply_rules_of_swarm(model: &mut Model, at: DeploymentRef, command: Option<&m
         return;
     }
 
-    if let Some(command) = command {
+    if let Some(command) = command.filter(|command| command.is_certain) {
         command.ignored = services::ignored_options(project);
-        if command.is_certain && !command.is_also_for_compose {
+        if !command.is_also_for_compose {
             services::drop_ignored_options(project);
         }
     }
@@ -91,23 +91,19 @@ fn parsed_command(
     let first = deploys.first()?;
     let name = stack_name(first).filter(|name| deploys.iter().all(|call| stack_name(call) == Some(name)));
     let reads_input = first.values("-f").any(|file| matches!(file, "-" | "/dev/stdin"));
-    let mut files =
-        distinct(deploys.iter().flat_map(|deploy| files_as_written(reader, model, project, deploy)));
-    let is_certain = !files.is_empty() || rendered.is_some_and(Rendered::is_printed_by_compose);
+    let files = distinct(deploys.iter().flat_map(|deploy| files_as_written(reader, model, project, deploy)));
+    let is_certain =
+        !files.is_empty() || rendered.is_some_and(|one| one.is_printed_by_compose(&reader.sources));
     let is_rendered = rendered.is_some() || reads_input || first.has_process_substitution(&reader.sources);
-    // `-c "$FILE"` is assumed to name the only project next to the script.
-    if files.is_empty() && !is_rendered {
-        files.extend(model.deployments.get(project)?.files.first());
-    }
     Some(StackDeploy {
         span: first.span,
         verb: first.handover.place,
         name: name.map(str::to_owned),
         needs_script: is_rendered,
-        is_certain: is_certain,
+        is_certain,
         is_also_for_compose: ups.iter().any(|up| !up.is_trial) || is_described_with_compose(model, project),
         skipped_variables: skipped_variables(reader, model, project).unwrap_or_default(),
-        compose_only: compose_only_parts(reader, &files),
+        compose_only: compose_only_parts(reader, &files, reader.code(first.span.file).as_str()),
         unedited_config: rendered.and_then(|rendered| rendered.unedited_config(&reader.sources)),
         ignored: Vec::new(),
     })
@@ -120,20 +116,39 @@ fn files_as_written(
     project: DeploymentRef,
     deploy: &ComposeCall,
 ) -> Vec<FileId> {
-    let is_named = |file: &FileId| {
-        let name = path::file_name(reader.sources.name(*file));
-        let mut written = deploy.command.files.iter().map(|written| path::file_name(written));
-        written.any(|written| written.contains('.') && fits(written, name))
+    let command = &deploy.command;
+    // After `scp stack.yml prod:docker-compose.yml`, the name on the other host means another file.
+    if command.is_remote && reader.code(deploy.span.file).as_str().lines().any(renames_file) {
+        return Vec::new();
+    }
+    let leads_to = |written: &str, name: &str| {
+        let is_in_unknown_folder = path::parent(written).has_hole() || command.is_remote;
+        is_in_unknown_folder && path::file_name(written) == path::file_name(name)
+            || command.folders.iter().any(|folder| path::join(folder, written) == name)
     };
+    let is_named =
+        |file: &FileId| command.files.iter().any(|written| leads_to(written, reader.sources.name(*file)));
     let files = model.deployments.get(project).into_iter().flat_map(|project| &project.files);
     files.copied().filter(is_named).collect()
 }
 
-fn compose_only_parts(reader: &Reader<'_>, files: &[FileId]) -> Vec<ComposeOnly> {
-    files
+/// Whether a line copies a YAML file to another name.
+fn renames_file(line: &str) -> bool {
+    let names = words_in(line).into_iter().filter_map(|word| word.rsplit([':', '/']).next());
+    contains_any(line, &["cp ", "rsync "]) && distinct(names.filter(|name| by_name::is_yaml(name))).len() > 1
+}
+
+/// The parts of `files` that the command rejects, unless its `script` may edit them first, as `sed -i '/^name:/d'` does.
+fn compose_only_parts(reader: &Reader<'_>, files: &[FileId], script: &str) -> Vec<ComposeOnly> {
+    let edits = Vec::from_iter(script.lines().filter(|line| contains_any(line, &["perl ", "sed ", "yq "])));
+    let may_be_edited = |part: &ComposeOnly| {
+        part.feature == Feature::NestedVariable && script.contains("envsubst")
+            || edits.iter().any(|line| line.contains(part.key.as_str()))
+    };
+    let parts = files
         .iter()
-        .flat_map(|file| compose::compose_only_parts(*file, reader.sources.file(*file).content()))
-        .collect()
+        .flat_map(|file| compose::compose_only_parts(*file, reader.sources.file(*file).content()));
+    parts.filter(|part| !may_be_edited(part)).collect()
 }
 
 /// The scripts with a `docker stack deploy` that are in another language than shell or make, such as a justfile.
@@ -156,6 +171,9 @@ fn commands_in_text(
     let code = reader.code(file);
     let runs_compose = code.as_str().lines().any(|line| line.contains("compose ") && line.contains(" up"));
 
+    // In another folder or on another host, the same name may mean another file.
+    let is_certain = !contains_any(code.as_str(), &["cd ", "dir(", "ssh "]);
+
     let mut found = Vec::new();
     for (start, verb) in DEPLOY.iter().flat_map(|verb| code.as_str().match_indices(verb)) {
         let span = Span::new(file, start..start + verb.len());
@@ -163,13 +181,13 @@ fn commands_in_text(
         let paths = existing_paths(reader, path::folders_above(script), &words_in(line));
         for project in projects_with_files(reader, model, &paths) {
             // `-c <(…)` is the output of another program.
-            let as_written = model.deployments.get(project).filter(|_| !line.contains("<("));
+            let as_written = model.deployments.get(project).filter(|_| is_certain && !line.contains("<("));
             let command = StackDeploy {
                 span,
                 verb: span,
-                is_certain: true,
+                is_certain,
                 compose_only: as_written
-                    .map(|own| compose_only_parts(reader, &own.files))
+                    .map(|own| compose_only_parts(reader, &own.files, code.as_str()))
                     .unwrap_or_default(),
                 unedited_config: None,
                 ignored: Vec::new(),

@@ -64,9 +64,13 @@ fn rendered_paths(
 
 impl Rendered<'_> {
     /// Whether Compose prints the project for the stack. Otherwise the script only mentions or validates its files.
-    pub(super) fn is_printed_by_compose(&self) -> bool {
-        let is_quiet = |word: &script::Word| matches!(word.text.as_str(), "-q" | "--quiet");
-        self.config.is_some_and(|config| !config.arguments.iter().any(is_quiet))
+    pub(super) fn is_printed_by_compose(&self, sources: &Sources) -> bool {
+        let Some(config) = self.config else { return false };
+        let between = text_between(sources, config.span, self.deploy.span.start).unwrap_or_default();
+        let is_written = |file: &String| between.contains(&format!(">{file}"));
+        self.deploy.span.contains(config.span)
+            || between.ends_with('|')
+            || self.deploy.command.files.iter().any(is_written)
     }
 
     /// The `docker compose config` whose output goes straight to the stack.

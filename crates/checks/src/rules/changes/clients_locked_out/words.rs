@@ -73,7 +73,10 @@ pub(super) fn finding(cx: &Context<'_>, listener: &str, lost: &Lost<'_>, client:
 /// The label of the listener stays, so that baselines and comments there still apply.
 fn at_changed_line(cx: &Context<'_>, mut finding: Finding, changed: Slice<'_>, label: String) -> Finding {
     let place = name_or_value(cx.sources, changed);
-    finding.to_change = Some(place);
+    // The comment that accepts the change goes above the marked line, so that must not be inside a JAAS file or a continued value.
+    let starts_entry =
+        place != changed.span() || cx.sources.line(changed.text().place()) == cx.sources.line(place);
+    finding.to_change = starts_entry.then_some(place);
     finding = finding.related(place, label);
     for usage in changed.uses().filter(|usage| !place.contains(usage.span)) {
         finding = finding.related(usage.span, used_through(&usage.name));

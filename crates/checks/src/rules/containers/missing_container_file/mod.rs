@@ -11,6 +11,7 @@ use crate::base::prelude::*;
 use knowledge::script::may_be_same;
 use knowledge::{certificate, spelling};
 use model::container_files::{are_all_shown, copied, stock_image};
+use model::started::Started;
 use model::storage::mounts::{has_unknown_mount, is_at_or_below};
 
 /// Folders in which the images have files of their own, or in which something may appear later.
@@ -54,7 +55,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     // The image's script looks for these files before Kafka starts.
     let names_secrets = SECRETS.iter().any(|name| node.variable(name).is_some());
     let needed = by_options(jvm::variables(node), NO_START).into_iter().chain(by_settings(node));
-    let needed = needed.filter(|file| !may_be_copied(node, file.path.as_str()));
+    // The container's command may write the file, or wait for it.
+    let is_in_command = |file: &str| Started::of(process).script.mentions(path::file_name(file));
+    let needed = needed.filter(|file| {
+        !may_be_copied(node, file.path.as_str())
+            && (node.entry.is_some() || !is_in_command(file.path.as_str()))
+    });
     let (secrets, others): (Vec<_>, Vec<_>) =
         needed.partition(|file| names_secrets && file.path.as_str().starts_with("/etc/kafka/secrets/"));
     let lacking_secrets = lacking(cx, &node.to_string(), process, secrets.into_iter());

@@ -48,12 +48,17 @@ fn waits_for_broker(cx: &Context<'_>, node: &Node) -> bool {
             let mut words = test.words.iter().map(Text::as_str);
             let runs_tool = node.broker_listeners().is_some_and(|listeners| !listeners.is_empty())
                 && words.clone().any(|word| word.contains("--bootstrap-server"));
-            // `nc -z localhost 9092` or `</dev/tcp/localhost/9092`
-            let names_port = |word: &str| {
-                word.split(|sign: char| !sign.is_ascii_digit())
-                    .any(|number| opens_after_election(node, number.parse().ok()))
+            let numbers = words.clone().flat_map(|word| word.split(|sign: char| !sign.is_ascii_digit()));
+            let ports = Vec::from_iter(numbers.filter_map(|number| number.parse::<u16>().ok()));
+            // `nc -z localhost 9092` needs the broker, but `nc -z localhost 9092 || nc -z localhost 9093` does not.
+            let is_of_controller = |port: &u16| {
+                node.controller_listeners()
+                    .unwrap_or_default()
+                    .iter()
+                    .any(|listener| listener.port() == Some(*port))
             };
-            runs_tool || words.any(names_port)
+            let has_alternative = words.any(|word| word.contains("||")) || ports.iter().any(is_of_controller);
+            runs_tool || !has_alternative && ports.iter().any(|port| opens_after_election(node, Some(*port)))
         }
         Some(Test::Get(_)) | None => false,
     }

@@ -88,7 +88,7 @@ impl NamedPaths {
 }
 
 fn is_guide(name: &str) -> bool {
-    by_name::extension(name) == "md"
+    by_name::extension(name) == "md" || path::file_name(name).starts_with("README")
 }
 
 /// The call in a line that applies files, with `kubectl` in place of its program, which may also be `oc` or `$(KUBECTL)`.

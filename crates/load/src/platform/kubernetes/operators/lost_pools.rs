@@ -103,7 +103,9 @@ fn missing_entry(cluster: &Found<'_>, pool: &Found<'_>, others: &OtherAppliers<'
 
     let of_cluster = sources.template_of(cluster.object.file());
     let omission = overlays.of([of_cluster]).into_iter().find_map(|overlay| {
-        let folder = overlay.folder.as_deref()?;
+        // A remote resource may bring the pools.
+        let is_remote = |entry: &Text| contains_any(entry.as_str(), &["://", "github.com", "git@"]);
+        let folder = overlay.folder.as_deref().filter(|_| !overlay.resources.iter().any(is_remote))?;
         let is_for_cluster = |entry: &&Text| path::join(folder, entry.as_str()) == sources.name(of_cluster);
         Some(Omission::Resource {
             path: sources.name(file).strip_prefix(&path::child(folder, ""))?.to_owned(),

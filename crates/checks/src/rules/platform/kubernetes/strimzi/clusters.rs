@@ -67,7 +67,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         }
         let details = StrimziDetails::of(cx.model, cluster.node);
         // `lost_pool` reports the pool that has the missing role.
-        let has_all_pools = details.is_none_or(|details| details.lost_pools.is_empty());
+        let mut lost = details.iter().flat_map(|details| &details.lost_pools);
+        let has_all_pools =
+            !lost.any(|pool| matches!(pool.omission, model::strimzi_details::Omission::Label));
         if has_all_pools {
             found.extend(without_role(cluster, pools));
         }

@@ -9,13 +9,22 @@ use model::strimzi_details::{LostPool, Omission, StrimziDetails};
 pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for cluster in clusters(cx) {
         let Some(details) = StrimziDetails::of(cx.model, cluster.node) else { continue };
+        let (mut found, mut unlabelled) = (Vec::new(), Vec::new());
         for LostPool { name, omission } in &details.lost_pools {
-            let finding = match omission {
-                Omission::Label => without_label(name, cluster),
-                Omission::Resource { path, after } => not_listed(name, &cluster.name, path, after),
-            };
-            out.push(cx.about(cx.model.node(cluster.node), finding));
+            match omission {
+                Omission::Label => unlabelled.push(name),
+                Omission::Resource { path, after } => {
+                    found.push(not_listed(name, &cluster.name, path, after))
+                }
+            }
         }
+        if let Some((first, others)) = unlabelled.split_first() {
+            let finding = without_label(first, cluster);
+            found.push(
+                others.iter().fold(finding, |all, pool| all.related_text(pool, "needs the label, too")),
+            );
+        }
+        out.extend(found.into_iter().map(|finding| cx.about(cx.model.node(cluster.node), finding)));
     }
 }
 
