@@ -9,7 +9,6 @@ pub(crate) mod config_providers;
 pub(crate) mod cost;
 pub(crate) mod dynamic_quorum;
 pub(crate) mod extra_controller;
-pub(crate) mod folded_lines;
 pub(crate) mod format_refusals;
 pub(crate) mod formats;
 pub(crate) mod founders;

@@ -3,14 +3,13 @@
 //! `kafka::storage_tool` knows what the tool of each release accepts; this file applies it to the nodes and their files.
 
 use crate::base::finding::newer_release::lower_for_release;
-use crate::base::lookups::folded_lines::FoldedScript;
 use crate::base::lookups::format_refusals::{faults, log_dirs};
 use crate::base::lookups::formats;
 use crate::base::lookups::formats::has_open_choice;
 use crate::base::prelude::*;
 use knowledge::kafka::newer::NewerRelease;
 use knowledge::kafka::storage_tool::{self, Fault, Kind, Server, Setting};
-use knowledge::script::{self, Format};
+use knowledge::script::Format;
 use model::Meta;
 use model::scripted::Scripted;
 
@@ -18,15 +17,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     for node in cx.nodes(cluster) {
         let is_open = has_open_choice(node);
-        let mut found = Vec::new();
         for format in &node.formats {
             match is_open {
-                true => of_unknown_node(node.versions, model::newer_series(node), format, &mut found),
-                false => of_node(node, format, &mut found),
+                true => of_unknown_node(node.versions, model::newer_series(node), format, out),
+                false => of_node(node, format, out),
             }
         }
-        explain_joined_lines(cx, node, &mut found);
-        out.extend(found);
     }
 
     let versions = cx.versions();
@@ -41,31 +37,6 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         ));
     }
     out.extend(of_any_node);
-}
-
-/// Explains a stray argument that is really the next command, which YAML has joined to the format command.
-fn explain_joined_lines(cx: &Context<'_>, node: &Node, found: &mut [Finding]) {
-    let Some(process) = cx.process_of(node).filter(|_| !found.is_empty()) else { return };
-    let Some(script) = script::inline_script(&Vec::from_iter(process.words().cloned())) else { return };
-    let Some(folded) = FoldedScript::of(cx, &script) else { return };
-
-    for finding in found.iter_mut().filter(|finding| finding.code == Code::KL126) {
-        let place = finding.primary.span;
-        let starts_command = folded.joins.iter().any(|join| {
-            let space = script.slice().range(*join..join + 1).span();
-            (space.file, space.end) == (place.file, place.start) && folded.is_between_commands(*join)
-        });
-        if starts_command {
-            let help = format!(
-                "{} Otherwise this command is passed to kafka-storage format as arguments, and the node does not start.",
-                folded.advice()
-            );
-            finding.advice = vec![help.into()];
-            if let Some(header) = folded.header {
-                finding.push_related(header, "joins the lines below with spaces");
-            }
-        }
-    }
 }
 
 /// The lowest release in the cluster, if all of them may accept more than the catalog has.

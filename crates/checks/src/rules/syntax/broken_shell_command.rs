@@ -2,7 +2,7 @@
 //!
 //! Source: YAML 1.2.2, "Line Folding"; POSIX, "Shell Grammar".
 
-use crate::base::lookups::folded_lines::FoldedScript;
+use super::folded_lines::FoldedScript;
 use crate::base::prelude::*;
 use knowledge::image::{self, scripts::mentions_entrypoint};
 use knowledge::script::{self, Launch, SyntaxError, SyntaxErrorKind};

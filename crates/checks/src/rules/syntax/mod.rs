@@ -5,11 +5,13 @@ mod broken_shell_command;
 mod command_without_shell;
 mod crlf_script;
 mod dropped_line_break;
+mod folded_lines;
 mod full_width;
 mod invalid_connector_json;
 mod invalid_jaas;
 mod invalid_properties;
 mod invisible;
+mod joined_format_command;
 mod known_keys;
 mod list_entries;
 mod missing_cluster_id_variable;
@@ -44,6 +46,7 @@ pub(crate) const CHECKS: &[Check] = &[
     run(broken_continuation::check, &[KL017]),
     deployment(broken_shell_command::check, &[KL017]),
     run(unquoted_options::check, &[KL017]),
+    review(joined_format_command::explain),
     deployment(list_entries::check, &[KL018]),
     deployment(command_without_shell::check, &[KL627]),
     run(invalid_jaas::check, &[KL815, KL860]),

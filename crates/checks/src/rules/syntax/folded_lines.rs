@@ -5,18 +5,18 @@ use knowledge::image::scripts::mentions_entrypoint;
 use knowledge::script::{is_kafka_tool, is_utility, syntax_error};
 
 /// A shell script in which YAML has joined lines.
-pub(crate) struct FoldedScript {
+pub(super) struct FoldedScript {
     /// The offsets of the spaces that are line breaks in the file.
-    pub(crate) joins: Vec<usize>,
+    pub(super) joins: Vec<usize>,
     /// The script with those line breaks.
-    pub(crate) unfolded: String,
+    pub(super) unfolded: String,
     /// The `>` that folds the lines. YAML also folds a value on several lines that has no `>`.
-    pub(crate) header: Option<Span>,
+    pub(super) header: Option<Span>,
 }
 
 impl FoldedScript {
     /// Returns `None` if no lines of `script` were joined.
-    pub(crate) fn of(cx: &Context<'_>, script: &Text) -> Option<FoldedScript> {
+    pub(super) fn of(cx: &Context<'_>, script: &Text) -> Option<FoldedScript> {
         let (mut joins, mut unfolded) = (Vec::new(), String::new());
         for (offset, character) in script.as_str().char_indices() {
             let is_join = character == ' '
@@ -32,12 +32,12 @@ impl FoldedScript {
     }
 
     /// Whether the script would be valid with its line breaks.
-    pub(crate) fn is_valid_unfolded(&self) -> bool {
+    pub(super) fn is_valid_unfolded(&self) -> bool {
         syntax_error(&self.unfolded).is_none()
     }
 
     /// The advice to write `|`, unless that may cut a command off from its arguments on the next line.
-    pub(crate) fn literal_block_advice(&self) -> Option<&'static str> {
+    pub(super) fn literal_block_advice(&self) -> Option<&'static str> {
         let works = self.header.is_some()
             && self.is_valid_unfolded()
             && self.joins.iter().all(|join| self.is_between_commands(*join));
@@ -45,7 +45,7 @@ impl FoldedScript {
     }
 
     /// Whether the line after `join` plainly starts a new command.
-    pub(crate) fn is_between_commands(&self, join: usize) -> bool {
+    pub(super) fn is_between_commands(&self, join: usize) -> bool {
         let (before, after) = self.unfolded.split_at_checked(join).unwrap_or_default();
         let last = before.split_whitespace().next_back().unwrap_or(";");
         let next = after.split([' ', '\n', ';']).find(|word| !word.is_empty()).unwrap_or("#");
@@ -79,7 +79,7 @@ impl FoldedScript {
     }
 
     /// How to separate two commands that YAML has joined.
-    pub(crate) fn advice(&self) -> &'static str {
+    pub(super) fn advice(&self) -> &'static str {
         self.literal_block_advice()
             .unwrap_or("Separate the commands with `;`, because YAML joins their lines.")
     }
