@@ -274,9 +274,13 @@ fn of_other_files() -> Vec<Way> {
         way("If another compose file has it", with_image_elsewhere, |_| {
             &["-f", "compose.yml", "-f", "more/images.yml"]
         }),
-        way("together with the Kafka resource", with_lone_pools, |_| &[]),
+        way("together with its Kafka resource", with_lone_pools, |_| &[]),
         way("add a [[project]] with `files` and `env_files`", with_env_file, |at| {
             configured(at, "[[project]]\nfiles = [\"compose.yml\"]\nenv_files = [\"env/elm1.env\"]\n", &[])
+        }),
+        way("If the cluster has data, keep its cluster id and node ids", with_dotenv_example, |at| {
+            fs::copy(at.join(".env.example"), at.join(".env")).unwrap();
+            &[]
         }),
         way("--render, which runs `helm template`", || form("manifests") + CHART, |_| &["--render"]),
         way("--render, which runs `kustomize build`", with_overlay, |_| &["--render"]),
@@ -516,6 +520,10 @@ fn with_image_elsewhere() -> String {
 
 fn with_env_file() -> String {
     form("compose").replace("«id»", "${ID:-8}") + "=== env/elm1.env\nID=7\n"
+}
+
+fn with_dotenv_example() -> String {
+    form("compose").replace("«id»", "${ID}") + "=== .env.example\nID=7\n"
 }
 
 fn with_exported_id() -> String {
