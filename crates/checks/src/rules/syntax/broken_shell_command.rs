@@ -203,8 +203,7 @@ fn folded_into_comment(process: &Process, script: &Text, folded: &FoldedScript) 
         let finding = Finding::new(Code::KL017, Span { end, ..*comment }, message)
             .label("the following lines become part of this comment")
             .help(advice);
-        let hidden = script.as_str().get(*join..).unwrap_or_default();
-        if hidden.split_whitespace().any(|word| word == "rm") {
+        if hides_removal(script, folded, *comment) {
             return Some(
                 finding
                     .advise("The comment also hides an `rm`. If that deletes Kafka's data, remove it first."),
@@ -213,6 +212,13 @@ fn folded_into_comment(process: &Process, script: &Text, folded: &FoldedScript) 
         return Some(finding);
     }
     None
+}
+
+/// Whether one of the lines that YAML has joined to `comment` runs `rm`.
+fn hides_removal(script: &Text, folded: &FoldedScript, comment: Span) -> bool {
+    let lines = folded.joins.iter().map(|join| line_after(script, folded, *join).trim());
+    let mut hidden = lines.filter(|line| comment.contains(line.span()));
+    hidden.any(|line| line.as_str().split_whitespace().any(|word| word == "rm"))
 }
 
 /// `sleep 5` and `kafka-server-start.sh` on two joined lines are one call of `sleep`.
