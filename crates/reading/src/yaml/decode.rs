@@ -66,7 +66,7 @@ pub(super) enum Piece<'p> {
 }
 
 impl<'p> Piece<'p> {
-    pub(super) fn text(self, source: &'p str) -> &'p str {
+    fn text(self, source: &'p str) -> &'p str {
         match self {
             Piece::Literal(start, end) => source.get(start..end).unwrap_or_default(),
             Piece::Escape(decoded, ..) => decoded,

@@ -33,7 +33,7 @@ pub(super) fn odd_characters(source: &str, is_ascii: bool) -> Cow<'_, str> {
 
 const DELETE: char = '\u{7f}';
 
-pub(super) fn is_odd(c: char) -> bool {
+fn is_odd(c: char) -> bool {
     matches!(c, DELETE..='\u{9f}' | '\u{2028}' | '\u{2029}')
 }
 
@@ -296,7 +296,7 @@ impl<'s, 't> Loader<'s, 't> {
         }
     }
 
-    pub(super) fn scalar(&mut self, value: &str, style: ScalarStyle, run: Stretch, tag: Option<Mark>) {
+    fn scalar(&mut self, value: &str, style: ScalarStyle, run: Stretch, tag: Option<Mark>) {
         let (mut run, mut value) = (run, value);
         let (mut indent, mut at_end) = (0, false);
         let style = match style {
@@ -346,31 +346,6 @@ impl<'s, 't> Loader<'s, 't> {
         self.pending.push(id);
     }
 
-    /// Adds a scalar at `run` whose value is the source at `text`.
-    #[inline]
-    pub(super) fn verbatim(&mut self, style: Style, run: Stretch, text: Stretch) {
-        let untagged =
-            untagged(style, self.source.get(text.start as usize..text.end as usize).unwrap_or_default());
-        let id = self.push(run, Shape::Scalar { style, untagged, decoded: false, indent: 0, text }, None);
-        self.content_end = self.content_end.max(run.end);
-        self.pending.push(id);
-    }
-
-    /// Adds the block scalar with this header, and returns its end.
-    pub(super) fn block_scalar(&mut self, header: usize, style: Style, indent: u16) -> usize {
-        let (source, decoded) = (self.source, &mut self.tree.decoded);
-        let start = decoded.len();
-        let add = |piece: decode::Piece<'_>| decoded.push_str(piece.text(source));
-        let end = decode::block(source.as_bytes(), header, source.len(), indent, style == Style::Folded, add);
-
-        let (run, text) = (Stretch::new(header, end), Stretch::new(start, decoded.len()));
-        let untagged = untagged(style, decoded.get(start..).unwrap_or_default());
-        let id = self.push(run, Shape::Scalar { style, untagged, decoded: true, indent, text }, None);
-        self.content_end = run.end;
-        self.pending.push(id);
-        end
-    }
-
     /// True if the next node is the value of a key.
     fn is_value(&self) -> bool {
         let children = |open: &Open| self.pending.len() - open.first;
@@ -407,7 +382,7 @@ impl<'s, 't> Loader<'s, 't> {
         (Stretch::new(header, end), indent)
     }
 
-    pub(super) fn start(&mut self, is_mapping: bool, style: StructureStyle, run: Stretch, tag: Option<Mark>) {
+    fn start(&mut self, is_mapping: bool, style: StructureStyle, run: Stretch, tag: Option<Mark>) {
         let expanded = self.expanded;
         let shape = if is_mapping {
             Shape::Mapping { has_merge: false, has_duplicate: false, pairs: Stretch::default() }
@@ -430,7 +405,7 @@ impl<'s, 't> Loader<'s, 't> {
     }
 
     /// Closes the innermost collection. `mark` is the parser's, if it got that far.
-    pub(super) fn end(&mut self, mark: Option<Stretch>) {
+    fn end(&mut self, mark: Option<Stretch>) {
         let Some(open) = self.open.pop() else { return };
         if let Some(bracket) = mark.filter(|m| open.is_flow && m.start < m.end) {
             self.content_end = self.content_end.max(bracket.end);
@@ -538,12 +513,6 @@ impl<'s, 't> Loader<'s, 't> {
         self.pending.clear();
         self.tree.documents.extend(root);
         root.map(|root| (root, self.document))
-    }
-
-    /// Ends a document that has no syntax error.
-    pub(super) fn end_whole_document(&mut self) {
-        let ended = self.end_document();
-        check::root(self.tree, self.source, ended);
     }
 
     fn syntax_error(&mut self, error: &granit_parser::ScanError) {

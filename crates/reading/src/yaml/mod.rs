@@ -20,7 +20,6 @@ mod load;
 mod merge;
 mod parse;
 mod resolve;
-mod simple;
 #[cfg(test)]
 mod tests;
 

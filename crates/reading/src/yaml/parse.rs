@@ -1,9 +1,9 @@
-//! Reads a file as YAML: the simple way if it can, and else with the parser, in several tries if needed.
+//! Reads a file as YAML, in several tries if needed.
 
 use std::borrow::Cow;
 
 use super::load::{Hidden, Loader, What, odd_characters};
-use super::{Problem, Tree, check, simple};
+use super::{Problem, Tree, check};
 use crate::hash::HashMap;
 use crate::sort::Order as _;
 use crate::source::{Content, FileId, Span, Utf16};
@@ -73,12 +73,6 @@ fn empty(file: FileId, source: ArcStr) -> Tree {
 /// decoded from the real source.
 fn load(source: &str, with_comments: bool, tree: &mut Tree) {
     let is_ascii = tree.is_ascii;
-    if !with_comments {
-        if simple::read(source, &mut Loader::new(source, is_ascii, false, &[], tree)).is_some() {
-            return;
-        }
-        *tree = empty(tree.file, tree.source.clone());
-    }
     let mut seen = odd_characters(source, is_ascii);
     let has_odd = matches!(seen, Cow::Owned(_));
     let mut hidden: Vec<Hidden> = Vec::new();

@@ -86,122 +86,6 @@ fn sample() -> impl Strategy<Value = String> {
     )
 }
 
-/// Files that `simple` can mostly read: each line fits the one before, but a few have something odd.
-fn simple_lines() -> impl Strategy<Value = String> {
-    let plain = [
-        "a: b",
-        "b: 1 # c",
-        "'q': \"d\"",
-        "\"e\": 'f' ",
-        "g: [ ]",
-        "h: [a b , -1,'c']",
-        "l: -1",
-        "m: a:b -c ?d",
-        "n: a#b",
-        "s:  t  ",
-        "1: ''",
-        "<<: {}",
-        "-x: y",
-        "o: [\"a\"] # c",
-        "'': x",
-        "u: \"a: 'b'\"",
-        "v: ]",
-        "w: a, b",
-        "x: <<",
-        "é: 中\u{a0} # —",
-        "ük: 'é'",
-        "f: {a: b, 'c': [d, {e: f}] , g: {} }",
-        "t: |\n    a\n\n     b: c\n    # d",
-        "t: >- # c\n   a\n   b\n      \n ",
-        "t: |+\n   a\n\n # c\n",
-    ];
-    let odd = [
-        "- - a",
-        "- ",
-        "-",
-        "- 'it''s'",
-        "i: [a:, b]",
-        "j: [a: b]",
-        "k: [a, ]",
-        "p: 'a' b",
-        "q: 'a'#b",
-        "r: a: b",
-        "? u",
-        "- ? u",
-        "v: - w",
-        "word",
-        "[a]: b",
-        "---",
-        "...",
-        "a : b",
-        "x: |",
-        "y: &z",
-        "- 'a': b: c",
-        "- ''''",
-        "z: [a",
-        "z: [a #b]",
-        " a: b",
-        "y: ? z",
-        "x: ?",
-        "w: :",
-        "- a: b\n  c",
-        "# c",
-        "",
-        "'a':b",
-        "a: [b]c",
-        "a: 'b",
-        "a: [?, b]",
-        "a: [b::c]",
-        "a: [[b]]",
-        "a: {b}",
-        "a: {b: }",
-        "a: {b:c}",
-        "a: {b: c]",
-        "a: {b: c,}",
-        "a: {b: c: d}",
-        "{a: b}",
-        "a: {{ b }}",
-        "|\n a",
-        "t: |\n  a",
-        "t: |2\n    a",
-        "t: |#c\n   a",
-        "t: |\n\n   a",
-        "t: |\n    a\n   b",
-        "a: b\u{85}c",
-        "a: \u{ffff}",
-    ];
-
-    let text =
-        prop_oneof![8 => prop::sample::select(plain.to_vec()), 1 => prop::sample::select(odd.to_vec())];
-    // The text, whether it is a list entry, whether its value is on the next lines, and how many blocks end.
-    let line = (text, any::<bool>(), any::<bool>(), 0..4usize);
-    (proptest::collection::vec(line, 1..9), any::<[bool; 3]>()).prop_map(|(lines, [ends, mark, is_list])| {
-        let (mut out, mut open, mut is_key) =
-            (if mark { "---\n" } else { "" }.to_owned(), vec![(0, is_list)], false);
-        for (text, is_entry, opens, close) in lines {
-            let (column, is_list) = *open.last().unwrap();
-            if std::mem::take(&mut is_key) {
-                open.push((if is_entry && !is_list && opens { column } else { column + 2 }, is_entry));
-            } else {
-                open.truncate((open.len() - close.min(open.len() - 1)).max(1));
-            }
-
-            let (column, is_list) = *open.last().unwrap();
-            let key = if opens { text.split_once(':').map(|(key, _)| format!("{key}:")) } else { None };
-            is_key = key.is_some();
-            out.push_str(&" ".repeat(column));
-            out.push_str(if is_list { "- " } else { "" });
-            out.push_str(&key.unwrap_or_else(|| text.replace('\n', &format!("\n{:column$}", ""))));
-            out.push('\n');
-            if is_list && is_key {
-                open.push((column + 2, false));
-            }
-        }
-        out.truncate(out.len() - usize::from(!ends));
-        out
-    })
-}
-
 fn soup() -> impl Strategy<Value = String> {
     let tokens = [
         "a", "b", "1", "~", "'q'", "\"d\"", "'", "\"", "\\", "\\n", "中", "#", " # c\n", "\n", "\n  ",
@@ -223,13 +107,6 @@ proptest! {
     #[test]
     fn anything_gives_a_sound_tree(source in soup()) {
         check(&source);
-    }
-
-    /// A file is read by the parser if comments are wanted, and otherwise often by `simple`.
-    #[test]
-    fn simple_files_give_the_same_tree(source in simple_lines(), next in simple_lines()) {
-        check(&source);
-        check(&(source + &next));
     }
 
     /// Ignores known differences: problems that we report (including duplicate keys), and a repeated anchor,
