@@ -17,6 +17,7 @@ pub mod comments;
 pub mod compose;
 pub mod container;
 pub mod dotenv;
+pub mod duration;
 pub mod fluent_bit;
 pub mod hash;
 pub mod interpolate;

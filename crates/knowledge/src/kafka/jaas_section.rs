@@ -77,19 +77,34 @@ pub fn hash_comment(text: &str) -> Option<Range<usize>> {
 
 /// The name before a brace behind which a login module follows: `KafkaServer {`.
 fn header(text: &str, brace: usize) -> Option<&str> {
-    let after = text.get(brace + 1..)?.trim_start();
+    let after = without_leading_comments(text.get(brace + 1..)?)?;
     let module = after.split(|c: char| c.is_whitespace() || matches!(c, ';' | '{')).next()?;
     let may_be_module =
         module.contains("Login") || (module.contains(".security.") && class::meant(module).is_some());
     if !module.contains('.') || !may_be_module || module.contains(['"', '\'', '$', '(', '\\']) {
         return None;
     }
-    let before = text.get(..brace)?.trim_end();
+    let mut before = text.get(..brace)?.trim_end();
+    while let Some(open_comment) = before.strip_suffix("*/") {
+        before = open_comment.rsplit_once("/*")?.0.trim_end();
+    }
     let is_part = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
     let name = before.get(before.trim_end_matches(is_part).len()..)?;
     let line = before.rsplit('\n').next()?;
     let is_comment = ["#", "//", "*"].iter().any(|sign| line.trim_start().starts_with(sign));
     (!name.is_empty() && !is_comment).then_some(name)
+}
+
+/// `text` from its first character that is neither white space nor in a comment. `None` if a comment does not end.
+fn without_leading_comments(mut text: &str) -> Option<&str> {
+    loop {
+        text = text.trim_start();
+        text = match text.split_at_checked(2) {
+            Some(("/*", comment)) => comment.split_once("*/")?.1,
+            Some(("//", comment)) => comment.split_once('\n')?.1,
+            _ => return Some(text),
+        };
+    }
 }
 
 type Fault = (Range<usize>, String);
@@ -252,6 +267,17 @@ mod tests {
             first("C { corg.apache.kafka.common.security.plain.PlainLoginModule required; };")
                 .contains("does not exist")
         );
+    }
+
+    #[test]
+    fn a_comment_hides_no_section() {
+        for start in ["C { /* a\n b */ /**/", "C { // a\n", "C /* a */ {"] {
+            assert!(
+                first(&format!("{start} a.MyLoginModule required u=v }};")).starts_with("v: "),
+                "{start}"
+            );
+            assert_eq!(first(&format!("{start} a.MyLoginModule required u=v; }};")), "", "{start}");
+        }
     }
 
     #[test]

@@ -5,6 +5,7 @@
 
 use crate::shared::prelude::*;
 use reading::container::{MountKind, OtherOption, Port};
+use reading::duration;
 use reading::size::Units;
 
 /// The values that are the same as none, with the end of the option's name.
@@ -57,24 +58,8 @@ fn amount(name: &str, text: &str) -> Option<String> {
         | ("deploy", "resources.limits.memory" | "resources.reservations.memory") => {
             Some(Units::Docker.bytes(text)?.to_string())
         }
-        ("healthcheck" | "stop_grace_period", _) => Some(seconds(text)?.to_string()),
+        ("healthcheck" | "stop_grace_period", _) => Some(duration::seconds(text)?.to_string()),
         ("cpus", _) | ("deploy", "resources.limits.cpus") => Some(text.parse::<f64>().ok()?.to_string()),
         _ => None,
     }
-}
-
-/// 90 for `1m30s`.
-fn seconds(text: &str) -> Option<f64> {
-    let mut sum = 0.0;
-    for part in text.split_inclusive(['h', 'm', 's']) {
-        let (number, unit) = part.split_at_checked(part.len().checked_sub(1)?)?;
-        let factor = match unit {
-            "h" => 3600.0,
-            "m" => 60.0,
-            "s" => 1.0,
-            _ => return None,
-        };
-        sum += number.parse::<f64>().ok()? * factor;
-    }
-    Some(sum)
 }

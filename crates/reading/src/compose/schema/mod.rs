@@ -10,6 +10,7 @@ mod units;
 
 use super::scalar;
 use super::values::Values;
+use crate::duration;
 use crate::hash::HashSet;
 use crate::size;
 use crate::yaml::{Entry, Kind, NodeId, Plain};
@@ -281,7 +282,7 @@ impl Check<'_> {
                         Ok(_) => Type::Number,
                         Err(_) => return wrong("not a number"),
                     },
-                    Some(Cast::Duration) if units::is_duration(text) => Type::String,
+                    Some(Cast::Duration) if duration::seconds(text).is_some() => Type::String,
                     Some(Cast::Duration) => return wrong("not a duration such as `10s`"),
                     Some(Cast::Mode) if i64::from_str_radix(text, 8).is_ok() => Type::String,
                     Some(Cast::Mode) => return wrong("not a file mode such as `0440`"),

@@ -1,4 +1,4 @@
-//! Strings that are a name, a duration, a number or a pull policy, as Compose parses them.
+//! Strings that are a name, a number or a pull policy, as Compose parses them.
 
 use super::super::scalar;
 
@@ -47,42 +47,9 @@ pub(super) fn number(text: &str) -> Option<f64> {
     .filter(|n| n.is_finite())
 }
 
-/// A duration, such as `1m30s` (`str2duration.ParseDuration`).
-pub(super) fn is_duration(text: &str) -> bool {
-    let mut rest = text.strip_prefix(['+', '-']).unwrap_or(text);
-    if rest == "0" {
-        return true;
-    }
-    let mut any = false;
-    while !rest.is_empty() {
-        let unit = rest.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
-        let number = rest.get(..rest.len() - unit.len()).unwrap_or("");
-        if !number.contains(|c: char| c.is_ascii_digit()) || number.matches('.').count() > 1 {
-            return false;
-        }
-        let after = unit.trim_start_matches(|c: char| !(c.is_ascii_digit() || c == '.'));
-        let unit = unit.get(..unit.len() - after.len()).unwrap_or("");
-        if !matches!(unit, "ns" | "us" | "µs" | "μs" | "ms" | "s" | "m" | "h" | "d" | "w") {
-            return false;
-        }
-        (rest, any) = (after, true);
-    }
-    any
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn lengths_of_time() {
-        for good in ["10s", "1m30s", "0", "-1.5h", "1d", ".5s", "1w2d", "1.s"] {
-            assert!(is_duration(good), "{good}");
-        }
-        for bad in ["10", "", "s", "1x", "1m 3s", "1..5s", "-"] {
-            assert!(!is_duration(bad), "{bad}");
-        }
-    }
 
     #[test]
     fn when_an_image_is_pulled() {

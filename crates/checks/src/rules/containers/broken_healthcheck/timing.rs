@@ -5,6 +5,7 @@ use crate::base::finding::advice::ProbeChange;
 use crate::base::lookups::health_target::tool;
 use crate::base::prelude::*;
 use crate::base::wording::probe::terms;
+use reading::duration;
 
 /// A timeout in which the JVM of a Kafka tool hardly starts.
 pub(super) fn too_short(
@@ -21,7 +22,7 @@ pub(super) fn too_short(
         Some(timeout) => {
             let time = match timeout.known()? {
                 "1" => "one second",
-                time if seconds(time)? <= 2.0 => time,
+                time if own_seconds(timeout)? <= 2.0 => time,
                 _ => return None,
             };
             Finding::at(Code::KL609, timeout.slice(), message(time)).label("time limit for the whole check")
@@ -41,24 +42,28 @@ pub(super) fn too_short(
 pub(super) fn gives_up(checked: &Checked<'_>) -> Option<Finding> {
     // Kafka in Java needs some 5 seconds on a fast machine.
     const LEAST: f64 = 6.0;
-    let seconds = |text: &Option<Text>, default: f64| match text {
-        Some(text) => seconds(text.known()?),
-        None => Some(default),
-    };
 
     let Checked { node, process, check } = checked;
     let limits = process.health_limits.as_ref()?;
     let interval = limits.interval.as_ref()?;
     let retries = limits.retries.as_ref().map_or(Some(3.0), |r| r.known()?.trim().parse().ok())?;
-    let between = seconds(&limits.interval, 30.0)?;
+    let between = own_seconds(interval)?;
     if retries * between >= LEAST {
         return None;
     }
 
     // A Kafka tool waits for the broker until the check times out.
     let waits = check.commands().iter().any(|c| tool(c).is_some());
-    let each = if waits { seconds(&limits.timeout, check.default_timeout.into())? } else { 0.0 };
-    let total = seconds(&limits.start_period, 0.0)? + retries * (between + each);
+    let each = match &limits.timeout {
+        _ if !waits => 0.0,
+        Some(timeout) => own_seconds(timeout)?,
+        None => check.default_timeout.into(),
+    };
+    let start_period = match &limits.start_period {
+        Some(period) => duration::seconds(period.known()?.trim())?,
+        None => 0.0,
+    };
+    let total = start_period + retries * (between + each);
     if total >= LEAST || image_facts(node).is_native || !image_facts(node).is_kafka() {
         return None;
     }
@@ -69,15 +74,7 @@ pub(super) fn gives_up(checked: &Checked<'_>) -> Option<Finding> {
     ))
 }
 
-/// `5s`, `1m30s`, `500ms`.
-fn seconds(text: &str) -> Option<f64> {
-    let text = text.trim();
-    if let Some(number) = text.strip_suffix("ms") {
-        return Some(number.parse::<f64>().ok()? / 1000.0);
-    }
-    if let Some((minutes, rest)) = text.split_once('m') {
-        let rest = if rest.is_empty() { 0.0 } else { seconds(rest)? };
-        return Some(minutes.parse::<f64>().ok()? * 60.0 + rest);
-    }
-    text.strip_suffix('s')?.parse().ok()
+/// The seconds of an interval or a timeout. `None` for zero, which tells Docker to use the image's value or the default.
+fn own_seconds(text: &Text) -> Option<f64> {
+    duration::seconds(text.known()?.trim()).filter(|seconds| *seconds > 0.0)
 }
