@@ -245,7 +245,7 @@ impl<'r> Writer<'r> {
                 true => template::line_above(file, at, words.trim_end())?,
                 false => format!("{indent}{comment}"),
             };
-            Some((at, fix::with_line_ends_of(file, &format!("{line}\n"))))
+            Some((at, engine::fixes::with_line_ends_of(file, &format!("{line}\n"))))
         };
 
         let (start, text) = line(file, group.line);

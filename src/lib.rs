@@ -15,13 +15,9 @@
 //! | [`pages`] | the explanation of each rule |
 //! | [`cli`] | the whole command line |
 //!
-//! The other modules expose kraftlint's internals. They remain supported, but new programs should prefer the modules above.
-//!
 //! ```
 #![doc = include_str!("../examples/library.rs")]
 //! ```
-//!
-#![doc = include_str!("library/former.md")]
 #![cfg_attr(
     target_family = "wasm",
     allow(dead_code, unused_imports, reason = "only the command line uses these")
@@ -50,10 +46,18 @@ mod plan;
 mod playground;
 pub mod upgrade;
 
-pub use library::{
-    cluster, compose, diagnostic, dotenv, image, interpolate, kafka, lint, properties, report, rules, script,
-    settings, source, text, yaml,
-};
+pub use library::{compose, diagnostic, image, kafka, lint, report, settings, source};
+
+/// Not part of the API: the outputs that kraftlint's own tests write without starting the program.
+#[doc(hidden)]
+pub mod for_tests {
+    pub use crate::output::compose::json as compose_json;
+    pub use crate::output::json::show as show_json;
+    pub use crate::output::log::write as explain_log;
+    pub use crate::output::picture::{mermaid, svg};
+    pub use crate::output::show::write as show;
+    pub use crate::output::summary::{closing, summary};
+}
 
 /// kraftlint's version, with the commit if the build knows it.
 const VERSION: &str = env!("KRAFTLINT_LONG_VERSION");

@@ -6,12 +6,12 @@ use engine::diagnostic::Code;
 const PAGES: &[&str] = include!(concat!(env!("OUT_DIR"), "/pages.rs"));
 
 /// The page of a rule without its front matter and title.
-pub fn prose(code: Code) -> &'static str {
+pub(crate) fn prose(code: Code) -> &'static str {
     let page = PAGES.get(code as usize).copied().unwrap_or_default();
     page.find("\n## ").and_then(|start| page.get(start..)).unwrap_or_default().trim()
 }
 
-/// The same with the findings that hide this one, as the last of its limits. `docs/build` puts them in the same place.
+/// The page of a rule, without its front matter and title. Its limits end with the findings that hide this one, as in the manual.
 pub fn page(code: Code) -> String {
     const LIMITS: &str = "\n\n## Limits";
     let prose = prose(code);

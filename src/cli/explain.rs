@@ -43,7 +43,7 @@ pub(super) fn run(args: &Explain) -> Result<Outcome, Failure> {
     let mut input = read::input(&args.reading, &RuleArgs::default())?;
     input.settings.detail = Detail::Settings;
     let (report, model) = quick_check::run(&input, &args.reading.paths);
-    print(|out| key::write(&key, &args.what, (&report, &model), &options(args.color.wanted(), false), out))?;
+    print(|out| key::write(&key, &args.what, &report, &model, &options(args.color.wanted(), false), out))?;
     // The question what a key is needs no cluster.
     if !args.reading.paths.is_empty() && report.node_count() + report.client_count() == 0 {
         return Ok(nothing_found(&input, &report));

@@ -280,7 +280,7 @@ impl<'i> Mender<'i> {
     fn try_together(&mut self, findings: &[u64], severity: Severity, allow_unsafe: bool) -> bool {
         let wanted: HashSet<u64> = findings.iter().copied().collect();
         let is_wanted = |d: &Diagnostic| wanted.contains(&d.fingerprint) && self.may_change(d);
-        let plan = fix::plan_for(&self.mended.report, allow_unsafe, is_wanted);
+        let plan = engine::fixes::plan_for(&self.mended.report, allow_unsafe, is_wanted);
         if plan.applied == 0 || self.trials_left == 0 {
             return true;
         }

@@ -1,7 +1,6 @@
-//! Applies fixes in memory and shows the differences. This module writes no file: `cli` does.
+//! Applies fixes in memory. This module writes no file: `cli` does.
 //!
-//! [`plan()`] chooses the fixes of a report that fit together, [`apply`] gives the new bytes of one file, and [`diff`]
-//! compares them with the old ones.
+//! [`plan()`] chooses the fixes of a report that fit together, and [`apply`] gives the new bytes of one file.
 
 pub(crate) mod cure;
 pub(crate) mod mend;
@@ -9,8 +8,7 @@ mod parts;
 pub(crate) mod promise;
 pub(crate) mod review;
 
-pub use crate::output::diff::diff;
-pub use engine::fixes::{Plan, apply, plan, plan_for, with_line_ends_of};
+pub use engine::fixes::{Plan, apply, plan};
 
 #[cfg(test)]
 mod tests {

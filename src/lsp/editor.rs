@@ -7,7 +7,6 @@ use serde_json::Value;
 
 use super::position::Encoding;
 use super::uri;
-use crate::fix;
 use engine::diagnostic::Edit;
 use reading::hash::HashMap;
 use reading::source::{Content, Sources, Span, path};
@@ -106,7 +105,7 @@ impl Editor {
     pub(super) fn changes(&self, sources: &Sources, edits: &[Edit]) -> WorkspaceEdit {
         let mut changes: std::collections::HashMap<Uri, Vec<TextEdit>> = std::collections::HashMap::new();
         for edit in edits {
-            let new_text = fix::with_line_ends_of(sources.file(edit.span.file), &edit.replacement);
+            let new_text = engine::fixes::with_line_ends_of(sources.file(edit.span.file), &edit.replacement);
             let Location { uri, range } = self.location(sources, edit.span);
             let known = changes.entry(uri).or_default();
             // Two places may come from the same bytes.

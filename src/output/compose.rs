@@ -71,7 +71,7 @@ fn not_seen(resolved: &Resolved) -> impl Iterator<Item = &Gap> {
 ///
 /// # Errors
 /// If writing to `out` fails.
-pub fn text(
+pub(crate) fn text(
     resolved: &Resolved,
     sources: &Sources,
     path_base: &PathBase,

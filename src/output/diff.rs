@@ -18,7 +18,7 @@ use reading::source::{Sources, Span};
 const CONTEXT: usize = 3;
 
 /// Files before and after as a unified diff without secrets.
-pub fn diff<'c>(changes: impl IntoIterator<Item = (&'c str, &'c [u8], &'c [u8])>) -> String {
+pub(crate) fn diff<'c>(changes: impl IntoIterator<Item = (&'c str, &'c [u8], &'c [u8])>) -> String {
     Patch::new(changes, &Sources::default()).text
 }
 

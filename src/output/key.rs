@@ -7,7 +7,6 @@ use std::io;
 use super::text::{Audience, tame};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, capital, plain};
-use crate::library::former::output::ReportAndModel;
 use crate::pages;
 use engine::cluster::{KafkaSettings, Lookup, Model};
 use engine::diagnostic::code::META;
@@ -20,15 +19,15 @@ use engine::report::Report;
 use reading::source::Span;
 use reading::text::HOLE;
 
-/// Writes everything about `key`, which the user entered as `asked`. `run` is the `&Report` of
-/// [`lint`](crate::lint), or `(&Report, &Model)`.
+/// Writes everything about `key`, which the user entered as `asked`.
 ///
 /// # Errors
 /// If writing to `out` fails.
-pub fn write(
+pub(crate) fn write(
     key: &str,
     asked: &str,
-    run: impl ReportAndModel,
+    report: &Report,
+    model: &Model,
     options: &Options,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
@@ -67,8 +66,7 @@ pub fn write(
         }
         None => {}
     }
-    let (report, model) = run.parts();
-    places(key, report, model.unwrap_or(&Model::default()), &page, &mut text);
+    places(key, report, model, &page, &mut text);
     spoken_of(own, &page, &mut text);
     out.write_all(tame(&text, Audience::People).as_bytes())
 }
@@ -600,7 +598,7 @@ mod tests {
         let (report, model) = (Report::default(), Model::default());
         for key in Scope::ALL.into_iter().flat_map(catalog::keys) {
             let mut out = Vec::new();
-            write(key, key, (&report, &model), &Options::default(), &mut out).unwrap();
+            write(key, key, &report, &model, &Options::default(), &mut out).unwrap();
             let text = String::from_utf8(out).unwrap();
             let well_set = |line: &str| line.chars().count() <= 100 || !line.trim().contains(' ');
             assert!(text.contains("  Kafka 3.") || text.contains("  Kafka 4."), "{text}");

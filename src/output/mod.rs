@@ -1,6 +1,6 @@
 //! Writes a [`Report`] for people and for programs, with one module for each format.
 //!
-//! [`write()`] writes the findings in a [`Format`], as [`Options`] specify. The submodules also have the output of the other commands.
+//! [`write()`] writes the findings in a [`Format`], as [`Options`] specify.
 //!
 //! Nothing is checked here, and nothing is read from the disk. Every string from the input passes through [`plain`], and every output
 //! as a whole through [`text::tame`]. Findings contain no secrets; the secrets in source lines are masked here. Only `full` uses
@@ -10,36 +10,36 @@ mod changes;
 mod checkstyle;
 pub(crate) mod cluster_id;
 mod commands;
-pub mod compose;
+pub(crate) mod compose;
 mod concise;
 pub(crate) mod diff;
 mod full;
 mod github;
 mod gitlab;
 pub(crate) mod html;
-mod json;
+pub(crate) mod json;
 mod junit;
-pub mod key;
+pub(crate) mod key;
 mod line_hash;
-pub mod log;
+pub(crate) mod log;
 mod markdown;
 mod marks;
 mod page;
-pub mod picture;
+pub(crate) mod picture;
 pub(crate) mod plan;
-pub mod properties;
+pub(crate) mod properties;
 mod rdjson;
-pub mod rules;
+pub(crate) mod rules;
 mod sarif;
 pub(crate) mod save_state;
 mod screen;
-pub mod show;
+pub(crate) mod show;
 mod shown;
 mod statistics;
 mod steps;
-mod summary;
-pub mod text;
-pub mod upgrade;
+pub(crate) mod summary;
+pub(crate) mod text;
+pub(crate) mod upgrade;
 mod wrap;
 pub(crate) mod xml;
 
@@ -51,21 +51,20 @@ use std::rc::Rc;
 
 use crate::invocation::Invocation;
 use crate::output::text::{Audience, tamed};
-use engine::diagnostic::{Diagnostic, Fix, Label, Secrets, Severity, real_name};
+use engine::diagnostic::{Diagnostic, Fix, Label, Secrets, Severity, mask, real_name};
 use engine::path_base::PathBase;
 use engine::report::Report;
 use line_hash::LineHashes;
 use reading::source::{File, FileId, Sources, Span};
 use text::is_control;
 
-pub use crate::diagnostic::mask;
 pub(crate) use changes::changes;
-pub use json::show as show_json;
-pub use json::upgrade as upgrade_json;
-pub use statistics::statistics;
+pub(crate) use json::show as show_json;
+pub(crate) use json::upgrade as upgrade_json;
+pub(crate) use statistics::statistics;
 pub(crate) use summary::{Run, closing_after, is_about_harm, not_checked, summary_of_faults, with_verdicts};
-pub use summary::{closing, summary};
-pub use text::plain;
+pub(crate) use summary::summary;
+pub(crate) use text::plain;
 
 /// How findings are written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

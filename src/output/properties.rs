@@ -15,7 +15,7 @@ const UNKNOWN: &str = "${…}";
 ///
 /// # Errors
 /// If writing to `out` fails.
-pub fn write(node: &Node, report: &Report, model: &Model, out: &mut dyn io::Write) -> io::Result<()> {
+pub(crate) fn write(node: &Node, report: &Report, model: &Model, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&report.sources);
     let place = |span: Span| format!(" ({})", views.line(span));
     let mut text = format!("# The settings of {}\n", plain(&node.name));

@@ -8,7 +8,6 @@ use super::noun;
 use super::screen::{Screen, padded};
 use super::wrap::{width, wrap};
 use super::{BOLD, DIM, Options, RESET, page, paint};
-use crate::library::former::output::IntoOptions;
 use crate::pages;
 use engine::diagnostic::code::META;
 use engine::diagnostic::themes::{FOUNDING_RULES, theme};
@@ -24,7 +23,7 @@ const LEGEND: &str = "* marks the six founding checks, which every summary repor
 ///
 /// # Errors
 /// If writing to `out` fails.
-pub fn table(color: bool, out: &mut dyn io::Write) -> io::Result<()> {
+pub(crate) fn table(color: bool, out: &mut dyn io::Write) -> io::Result<()> {
     META.iter().try_for_each(|meta| writeln!(out, "{}  {}", columns(meta, color), meta.summary))
 }
 
@@ -107,7 +106,7 @@ fn columns(meta: &Meta, color: bool) -> String {
 ///
 /// # Errors
 /// If writing to `out` fails.
-pub fn json(out: &mut dyn io::Write) -> io::Result<()> {
+pub(crate) fn json(out: &mut dyn io::Write) -> io::Result<()> {
     let rules = META.iter().map(|meta| {
         serde_json::json!({
             "code": meta.id,
@@ -121,12 +120,11 @@ pub fn json(out: &mut dyn io::Write) -> io::Result<()> {
     super::text::json(&rules.collect::<Vec<_>>(), true, out)
 }
 
-/// Writes the page of `code`. `options` is `&Options`, or only whether to use colours.
+/// Writes the page of `code`.
 ///
 /// # Errors
 /// If writing to `out` fails.
-pub fn explain(code: Code, options: impl IntoOptions, out: &mut dyn io::Write) -> io::Result<()> {
-    let options = &options.into_options();
+pub(crate) fn explain(code: Code, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let meta = code.meta();
     let (on, bold, off) = if options.color { (paint(meta.severity), BOLD, RESET) } else { ("", "", "") };
     writeln!(out, "{bold}{} {}{off}", meta.id, meta.name)?;

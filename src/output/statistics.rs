@@ -13,7 +13,7 @@ use reading::sort::Order as _;
 ///
 /// # Errors
 /// If writing to `out` fails.
-pub fn statistics(report: &Report, color: bool, out: &mut dyn io::Write) -> io::Result<()> {
+pub(crate) fn statistics(report: &Report, color: bool, out: &mut dyn io::Write) -> io::Result<()> {
     let mut rules: BTreeMap<(Code, &str), (usize, Severity, usize)> = BTreeMap::new();
     for d in &report.diagnostics {
         let (count, worst, fixable) = rules.entry((d.code, d.rule_name())).or_insert((0, d.severity, 0));

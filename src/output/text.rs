@@ -15,7 +15,7 @@ use reading::text::HOLE;
 
 /// `text` as one line without anything that moves the cursor, changes colours, hides or turns the direction of writing. An unknown
 /// part is shown as `…`, and a mention as its long name.
-pub fn plain(text: &str) -> Cow<'_, str> {
+pub(crate) fn plain(text: &str) -> Cow<'_, str> {
     let bad = |c: char| c == HOLE || is_control(c);
     // Nearly every text is plain ASCII.
     if text.bytes().all(|b| matches!(b, b' '..=b'~')) || !text.contains(bad) {
@@ -64,12 +64,9 @@ pub(super) fn is_control(c: char) -> bool {
         )
 }
 
-// The name of earlier releases.
-pub use Audience as Reader;
-
 /// Who reads an output. It decides how the second mark of a command (`#` or `:`) is written, so that it is not a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Audience {
+pub(crate) enum Audience {
     /// For people: a blank goes before it.
     People,
     /// A JSON escape: whoever parses it gets the same text.
@@ -80,7 +77,7 @@ pub enum Audience {
 
 /// An output without commands to a build server: `##[group]` and `##vso[…]` anywhere in a line, `::error::` (actions/runner,
 /// `ActionCommand.cs`; microsoft/azure-pipelines-agent, `Command.cs`). Of JSON, controls are escaped too.
-pub fn tame(text: &str, reader: Audience) -> Cow<'_, str> {
+pub(crate) fn tame(text: &str, reader: Audience) -> Cow<'_, str> {
     // Nearly every text is plain ASCII.
     let is_plain = |b| matches!(b, b'\n' | b' '..=b'~');
     let controls = reader == Audience::Json

@@ -16,7 +16,7 @@ use engine::rules::join_names;
 ///
 /// # Errors
 /// When `out` cannot be written.
-pub fn write(upgrade: &Upgrade, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
+pub(crate) fn write(upgrade: &Upgrade, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let set = Set { options };
     let (before, after) = (Views::new(&upgrade.before.sources), Views::new(&upgrade.after.sources));
     let mut text = set.painted(BOLD, &format!("Upgrade to Kafka {}", upgrade.to.describe()));

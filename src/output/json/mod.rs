@@ -181,7 +181,7 @@ fn upgraded(node: &upgrade::Node) -> UpgradedNode<'_> {
 ///
 /// # Errors
 /// If writing to `out` fails.
-pub fn upgrade(upgrade: &Upgrade, out: &mut dyn io::Write) -> io::Result<()> {
+pub(crate) fn upgrade(upgrade: &Upgrade, out: &mut dyn io::Write) -> io::Result<()> {
     let (before, after) = (Views::new(&upgrade.before.sources), Views::new(&upgrade.after.sources));
     let found = |kind: Kind| {
         let of_kind = upgrade.findings.iter().filter(|(k, _)| *k == kind);

@@ -8,7 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
 use engine::report::Report;
-use kraftlint::output::{self, Format, Options};
+use kraftlint::for_tests;
+use kraftlint::output::{Format, Options};
 use libtest_mimic::Trial;
 use serde_json::Value;
 
@@ -55,7 +56,7 @@ fn in_memory(case: &Case, report: &Report, complaints: &mut Complaints) {
         if report.nothing_found() {
             return findings;
         }
-        findings + &output::closing(report, &Options::default(), None)
+        findings + &for_tests::closing(report, &Options::default(), None)
     };
     judge(case, &json, terminal, complaints);
 }

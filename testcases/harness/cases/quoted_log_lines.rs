@@ -4,7 +4,8 @@ use std::fs;
 
 use engine::diagnostic::code::META;
 use engine::rules::log::faults_in;
-use kraftlint::output::{self, Options};
+use kraftlint::for_tests;
+use kraftlint::output::{Options};
 use libtest_mimic::Trial;
 
 use crate::harness::support::folders::empty;
@@ -68,7 +69,7 @@ fn in_memory(example: &Example, lines: &[String]) -> Vec<String> {
     let answer = |line: &String| {
         let mut out = Vec::new();
         let faults = faults_in(line, &report).unwrap_or_default();
-        output::log::write(line, &faults, &report, &Options::default(), &mut out).unwrap();
+        for_tests::explain_log(line, &faults, &report, &Options::default(), &mut out).unwrap();
         String::from_utf8(out).unwrap()
     };
     lines.iter().map(answer).collect()

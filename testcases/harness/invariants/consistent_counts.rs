@@ -1,6 +1,7 @@
 //! The formats for people show and count the same faults. Those for programs have each finding.
 
-use kraftlint::output::{self, Format, Options};
+use kraftlint::for_tests;
+use kraftlint::output::{Format, Options};
 use libtest_mimic::Trial;
 use serde_json::Value;
 
@@ -20,7 +21,7 @@ fn agree(subject: &Subject, c: &mut Complaints) {
 
     let [full, concise, markdown, html] = [Format::Full, Format::Concise, Format::Markdown, Format::Html]
         .map(|format| run::render(report, format));
-    let closing = output::closing(report, &Options::default(), None);
+    let closing = for_tests::closing(report, &Options::default(), None);
     for severity in ["error", "warning"] {
         let shown = full.lines().filter(|line| line.starts_with(&format!("{severity}["))).count();
         c.equal("lines of concise", &shown, &concise.matches(&format!(": {severity}[")).count());

@@ -7,7 +7,8 @@ use std::sync::LazyLock;
 
 use engine::report::Report;
 use jsonschema::Validator;
-use kraftlint::output::{self, Format};
+use kraftlint::for_tests;
+use kraftlint::output::{Format};
 use libtest_mimic::Trial;
 use roxmltree::{Document, Node};
 use serde_json::Value;
@@ -95,7 +96,7 @@ fn people(report: &Report, view: &View, c: &mut Complaints) {
     markdown(&run::render(report, Format::Markdown), faults, c);
     markup("html", &run::render(report, Format::Html), c);
     let mut picture = Vec::new();
-    output::picture::svg(report, &mut picture).unwrap();
+    for_tests::svg(report, &mut picture).unwrap();
     markup("svg", &String::from_utf8(picture).unwrap(), c);
 }
 

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use engine::path_base::PathBase;
-use kraftlint::output;
+use kraftlint::for_tests;
 use reading::compose;
 use reading::compose::Options;
 use reading::source::{MemoryFiles, Sources};
@@ -39,7 +39,7 @@ pub(crate) fn differences(answer: &Value) -> Vec<String> {
         None => json!({ "refused": "there is no compose file" }),
         Some(resolved) => {
             let mut text = Vec::new();
-            output::compose::json(&resolved, &sources, &path_base, &mut text)
+            for_tests::compose_json(&resolved, &sources, &path_base, &mut text)
                 .expect("memory takes everything");
             serde_json::from_slice(&text).expect("what we write is JSON")
         }

@@ -4,7 +4,8 @@ use std::fmt::Write as _;
 
 use engine::report::{Forms, Report};
 use engine::settings::{Detail, Settings};
-use kraftlint::output::{self, Format, Options};
+use kraftlint::for_tests;
+use kraftlint::output::{Format, Options};
 use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
 
@@ -62,7 +63,7 @@ fn written(write: impl FnOnce(&mut Vec<u8>) -> std::io::Result<()>) -> String {
 }
 
 fn shown(report: &Report) -> String {
-    written(|out| output::show::write(report, false, &Options::default(), out))
+    written(|out| for_tests::show(report, false, &Options::default(), out))
 }
 
 const OTHER_ID: &str = "8vXq1nJpTgKc5dZrWm0bYQ";
@@ -144,7 +145,7 @@ fn odd_node(c: &mut Complaints) {
         let report = lint(&compose(&changes));
         c.has(&run::render(&report, Format::Concise), &[message]);
         c.has(&run::render(&report, Format::Full), &["the same ", " and 5 more"]);
-        let diagram = written(|out| output::picture::mermaid(&report, out));
+        let diagram = written(|out| for_tests::mermaid(&report, out));
         let marked: Vec<&str> =
             diagram.lines().filter(|line| line.contains("<b>") && line.contains(":::")).collect();
         c.check(matches!(marked.as_slice(), [only] if only.contains("<b>b7</b>")), || diagram.clone());
@@ -161,7 +162,7 @@ fn equal_limits(c: &mut Complaints) {
         (vec![("b*", LIMIT, "6000000"), ("b7", LIMIT, "2000000")], "<b>b7</b>"),
     ] {
         let report = lint(&(compose(&changes) + client));
-        let diagram = written(|out| output::picture::mermaid(&report, out));
+        let diagram = written(|out| for_tests::mermaid(&report, out));
         let lines =
             Vec::from_iter(diagram.lines().filter(|line| line.contains(": KL401") && !line.contains("shop")));
         c.check(matches!(lines.as_slice(), [only] if only.contains(marked)), || diagram.clone());
@@ -185,9 +186,9 @@ fn equal_connections(c: &mut Complaints) {
         ("b2", "KAFKA_ADVERTISED_LISTENERS", "PLAINTEXT://b2:9092,HOST://localhost:29094"),
     ];
     let report = lint(&(compose(&changes) + client));
-    let diagram = written(|out| output::picture::mermaid(&report, out));
+    let diagram = written(|out| for_tests::mermaid(&report, out));
     c.has(&diagram, &["linkStyle 0,1 stroke:#d1242f", "Quorum: 2 of 3 voters must be up"]);
-    c.has(&written(|out| output::picture::svg(&report, out)), &[">broken connection<", ">b11<"]);
+    c.has(&written(|out| for_tests::svg(&report, out)), &[">broken connection<", ">b11<"]);
 }
 
 /// A fault that twelve nodes share is listed once, and counted so.

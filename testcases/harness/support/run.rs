@@ -5,6 +5,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use engine::report::Report;
+use kraftlint::for_tests;
 use kraftlint::output::{self, Format, Options};
 
 use super::case::Case;
@@ -93,18 +94,18 @@ pub(crate) fn render(report: &Report, format: Format) -> String {
 /// The report in every form that the program can output.
 pub(crate) fn render_all(report: &Report) -> Vec<(&'static str, String)> {
     let show = |all| {
-        written(|out| output::show_json(report, all, out))
-            + &written(|out| output::show::write(report, all, &Options::default(), out))
+        written(|out| for_tests::show_json(report, all, out))
+            + &written(|out| for_tests::show(report, all, &Options::default(), out))
     };
     let narrow = Options { color: true, unicode: true, width: 40, ..Options::default() };
 
     let mut all: Vec<_> = FORMATS.iter().map(|(name, format)| (*name, render(report, *format))).collect();
     all.extend([
         ("full, coloured and narrow", written(|out| output::write(report, Format::Full, &narrow, out))),
-        ("summary", output::summary(report)),
-        ("closing", output::closing(report, &Options::default(), None)),
-        ("graph", written(|out| output::picture::mermaid(report, out))),
-        ("graph --format svg", written(|out| output::picture::svg(report, out))),
+        ("summary", for_tests::summary(report)),
+        ("closing", for_tests::closing(report, &Options::default(), None)),
+        ("graph", written(|out| for_tests::mermaid(report, out))),
+        ("graph --format svg", written(|out| for_tests::svg(report, out))),
         ("show", show(false)),
         ("show --all", show(true)),
     ]);

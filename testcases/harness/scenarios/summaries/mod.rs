@@ -12,6 +12,7 @@ use std::fmt::Write as _;
 use engine::diagnostic::Severity;
 use engine::report::{Cluster, ClusterVerdict, Report, Status};
 use engine::settings::{Detail, Settings};
+use kraftlint::for_tests;
 use kraftlint::output::{self, Format, Options};
 use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
@@ -60,11 +61,11 @@ fn on_disk(files: Files) -> tempfile::TempDir {
 }
 
 fn closing(report: &Report, options: &Options) -> String {
-    output::closing(report, options, None)
+    for_tests::closing(report, options, None)
 }
 
 fn shown(report: &Report, options: &Options) -> String {
-    run::written(|out| output::show::write(report, false, options, out))
+    run::written(|out| for_tests::show(report, false, options, out))
 }
 
 fn findings(report: &Report, options: &Options) -> String {

@@ -1,0 +1,82 @@
+//! The items of the inner packages that other programs may use. They are listed one by one, so that nothing becomes public by accident.
+
+use report::Report;
+use settings::Settings;
+use source::Files;
+
+/// Checks everything below `roots`, which are files or folders, and returns the findings.
+///
+/// It reads only through `files`, prints nothing and never fails: invalid input leads to findings.
+pub fn lint(files: &dyn Files, roots: &[String], settings: &Settings) -> Report {
+    let (report, model) = engine::lint(files, roots, settings);
+    Report { model: Some(Box::new(model)), ..report }
+}
+
+/// The files to check, and places in them.
+///
+/// [`lint`] reads through [`Files`]: [`DiskFiles`](source::DiskFiles), [`MemoryFiles`](source::MemoryFiles), or your own. The report
+/// keeps what was read as [`Sources`](source::Sources), which turns a [`Span`](source::Span) into a file, a line and a column.
+pub mod source {
+    pub use reading::source::{
+        Candidate, DiskFiles, File, FileId, Files, Glob, Kind, MemoryFiles, ReadError, Role, Sources, Span,
+    };
+}
+
+/// What `kraftlint.toml` and the command line can set. [`lint`] does not read that file.
+///
+/// Start with [`Settings::new`] and change its fields. [`Choice`](settings::Choice) selects rules, and [`Detail`](settings::Detail) says
+/// how much the report tells about each node.
+pub mod settings {
+    pub use engine::path_base::PathBase;
+    pub use engine::policy::{Demand, Policy};
+    pub use engine::settings::{
+        Call, Choice, ClusterGroup, Detail, Ignore, Job, Pattern, Release, Renderer, Selection, Settings,
+        SettingsFile,
+    };
+}
+
+/// Which Compose projects to read, for [`Settings::compose`].
+pub mod compose {
+    pub use reading::compose::{Options, ProjectFiles};
+}
+
+/// The families of Kafka images, for [`Settings::images`].
+pub mod image {
+    pub use engine::image::Family;
+}
+
+/// Facts about Kafka.
+pub mod kafka {
+    /// The roles of a node, for a [`Policy`](crate::settings::Policy).
+    pub mod role {
+        pub use engine::kafka::role::Roles;
+    }
+
+    /// Kafka's releases, for [`Settings::kafka_version`](crate::settings::Settings::kafka_version) and
+    /// [`upgrade::compare`](crate::upgrade::compare).
+    pub mod version {
+        pub use engine::kafka::version::VersionSet;
+    }
+}
+
+/// The result of a run.
+///
+/// A [`Report`] has the findings, the files that they point into, and each [`Cluster`](report::Cluster) with its nodes and clients.
+/// [`output`](crate::output) writes it.
+pub mod report {
+    pub use engine::file_note::FileNote;
+    pub use engine::report::{
+        Answer, Client, Cluster, Config, Connection, Evidence, Formation, Forms, FoundingCheck, MayFail, Node,
+        Obstacle, Report, Setting, Status, Suppressed, Tolerance, Tool, Verdict,
+    };
+}
+
+/// The findings of rules.
+///
+/// A [`Diagnostic`](diagnostic::Diagnostic) has the [`Code`](diagnostic::Code) of its rule, a [`Severity`](diagnostic::Severity), and a
+/// [`Label`](diagnostic::Label) for each place that it shows. [`fix`](crate::fix) applies its fixes.
+pub mod diagnostic {
+    pub use engine::diagnostic::{
+        Code, Diagnostic, Edit, Effect, Fix, HelpPart, Label, Meta, RefusedBy, Safety, Severity,
+    };
+}
