@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::fix;
 use crate::input::Input;
 use engine::cluster::Model;
-use engine::diagnostic::{Code, Diagnostic, Edit, layout, party};
+use engine::diagnostic::{Code, Diagnostic, Edit};
 use engine::report::Report;
 use reading::by_name;
 use reading::comment_signs::{is_hcl, lines_covered};
@@ -73,7 +73,7 @@ pub(crate) fn one(
     let settings = engine::nested::at(&input.settings, [report.sources.name(finding.primary.span.file)]);
     let reason = if settings.require_reason { "TODO: why" } else { "" };
     let mut writer = Writer::new(report, input, files, reason);
-    let (file, line) = line_of(party::own_place(finding), report);
+    let (file, line) = line_of(finding.own_place(), report);
     writer.accept_one(&Group { file, line, findings: vec![finding] }, writer.unignored)?;
     Some(writer.edits.into_values().flatten().collect())
 }
@@ -82,7 +82,7 @@ pub(crate) fn one(
 fn groups<'r>(wanted: &[&'r Diagnostic], report: &Report) -> Vec<Group<'r>> {
     let mut groups: BTreeMap<(FileId, usize), Group<'r>> = BTreeMap::new();
     for d in wanted {
-        let (file, line) = line_of(party::own_place(d), report);
+        let (file, line) = line_of(d.own_place(), report);
         let new = || Group { file, line, findings: Vec::new() };
         groups.entry((file, line)).or_insert_with(new).findings.push(*d);
     }
@@ -197,14 +197,14 @@ impl<'r> Writer<'r> {
             comments.iter().map(|(group, spot)| self.edit(group, *spot)).collect::<Option<_>>()?;
         let findings = comments.iter().flat_map(|(group, _)| &group.findings);
         let gone = distinct(findings.map(|d| d.fingerprint)).len();
-        let known = HashSet::from_iter(self.report.diagnostics.iter().map(party::identity));
+        let known = HashSet::from_iter(self.report.diagnostics.iter().map(Diagnostic::stable_id));
         let report = self.found(&new);
         // Findings also disappear if a comment makes a file unreadable, as in a JAAS file.
         let total = |report: &Report| report.diagnostics.len() + report.suppressed.by_comments;
         let found = &report.diagnostics;
         if found.len() + gone > left
             || total(&report) < total(self.report)
-            || !found.iter().all(|d| known.contains(&party::identity(d)))
+            || !found.iter().all(|d| known.contains(&d.stable_id()))
         {
             return None;
         }
@@ -235,7 +235,7 @@ impl<'r> Writer<'r> {
     fn edit(&self, group: &Group<'_>, spot: Spot) -> Option<Edit> {
         let file = self.report.sources.file(group.file);
         let mut codes: Vec<&str> =
-            group.findings.iter().flat_map(|d| layout::with_notes(d)).map(Diagnostic::rule).collect();
+            group.findings.iter().flat_map(|d| d.with_notes()).map(Diagnostic::rule).collect();
         codes.order();
         codes.dedup();
         let words = format!("kraftlint: ignore[{}] {}", codes.join(","), self.reason);

@@ -66,8 +66,8 @@ pub mod kafka {
 pub mod report {
     pub use engine::file_note::FileNote;
     pub use engine::report::{
-        Answer, Client, Cluster, Config, Connection, Evidence, Formation, Forms, FoundingCheck, MayFail, Node,
-        Obstacle, Report, Setting, Status, Suppressed, Tolerance, Tool, Verdict,
+        Answer, Client, Cluster, Config, Connection, Evidence, Formation, Forms, FoundingCheck, MayFail,
+        Node, Obstacle, Report, Setting, Status, Suppressed, Tolerance, Tool, Verdict,
     };
 }
 

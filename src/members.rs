@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 
 use crate::names::Names;
 use engine::cluster::{ClusterRef, Table};
-use engine::diagnostic::{Code, Diagnostic, RefusedBy, layout};
-use engine::report::{Report, forecast};
+use engine::diagnostic::{Code, Diagnostic, RefusedBy};
+use engine::report::Report;
 use reading::hash::{HashMap, HashSet};
 use reading::source::Span;
 
@@ -34,7 +34,7 @@ impl<'r> Members<'r> {
             long_names: Names::default(),
         };
         for (at, cluster) in report.clusters.entries() {
-            for fault in forecast(cluster).into_iter().flat_map(|own| &own.unnamed_faults) {
+            for fault in cluster.forecast.iter().flat_map(|own| &own.unnamed_faults) {
                 members.harmed.entry(*fault).or_default().push(at);
             }
             members
@@ -54,7 +54,7 @@ impl<'r> Members<'r> {
 
     /// What a text about `d` calls the nodes. If it is about several clusters, they keep their long names.
     pub(crate) fn short_names(&self, d: &Diagnostic, report: &'r Report) -> &Names<'r> {
-        let clusters = self.clusters_with(layout::own_nodes(d), d, report);
+        let clusters = self.clusters_with(d.own_nodes(), d, report);
         if clusters.len() == 1
             && let Some(&at) = clusters.first()
             && let Some(names) = self.short_names.get(at)

@@ -5,9 +5,9 @@
 
 use std::cell::OnceCell;
 
-use engine::diagnostic::{Diagnostic, layout, real_name};
+use engine::diagnostic::{Diagnostic, real_name};
 use engine::mention::{Mention, renamed};
-use engine::report::{Client, Cluster, Node, Report, forecast};
+use engine::report::{Client, Cluster, Node, Report};
 use reading::compose;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Span, path};
@@ -123,7 +123,7 @@ impl<'r> ClusterNames<'r> {
     pub(crate) fn of(&self, cluster: &Cluster) -> String {
         let (sources, counts) = (&self.report.sources, self.counts.get_or_init(|| Counts::of(self.report)));
         let Some(&first) = places(cluster).first() else { return cluster.name.clone() };
-        if let Some(stage) = stage(cluster) {
+        if let Some(stage) = cluster.stage.as_deref() {
             return if counts.stages.get(stage) == Some(&1) {
                 self.below_root(stage).to_owned()
             } else {
@@ -140,7 +140,7 @@ impl<'r> ClusterNames<'r> {
             return if has_own_folder { folder } else { node }.to_owned();
         }
         // People know a cluster by its inventory, and not by the template of its nodes.
-        if let Some(inventory) = forecast(cluster).and_then(|forecast| forecast.inventory) {
+        if let Some(inventory) = cluster.inventory {
             let is_below = |node: &Node| path::is_below(&node.name, folder);
             if has_own_folder && cluster.nodes.iter().all(is_below) {
                 return folder.to_owned();
@@ -180,10 +180,10 @@ impl<'r> Counts<'r> {
             let Some(first) = places(cluster).first() else { continue };
             *counts.folders.entry(folder_of(cluster)).or_default() += 1;
             *counts.files.entry(first.file).or_default() += 1;
-            if let Some(stage) = stage(cluster) {
+            if let Some(stage) = cluster.stage.as_deref() {
                 *counts.stages.entry(stage).or_default() += 1;
             }
-            if let Some(inventory) = forecast(cluster).and_then(|forecast| forecast.inventory) {
+            if let Some(inventory) = cluster.inventory {
                 *counts.inventories.entry(inventory.file).or_default() += 1;
             }
             *counts.places.entry(*first).or_default() += 1;
@@ -199,13 +199,9 @@ fn is_next(one: &str, next: &str) -> bool {
     number(one).is_some_and(|own| own.checked_add(1) == number(next))
 }
 
-fn stage(cluster: &Cluster) -> Option<&str> {
-    forecast(cluster)?.stage.as_deref()
-}
-
 /// Empty for a cluster that needs no other name.
 fn places(cluster: &Cluster) -> &[Span] {
-    forecast(cluster).filter(|forecast| !forecast.is_named).map_or(&[], |forecast| &forecast.places)
+    if cluster.is_named { &[] } else { &cluster.node_places }
 }
 
 /// `host*/compose.yml` for files that differ in one part of their paths.
@@ -304,7 +300,7 @@ impl<'r> Names<'r> {
 
     /// The message or a label of `finding`, with the names of [`Names::in_prose`].
     pub(crate) fn in_finding(&self, finding: &Diagnostic, text: &str) -> String {
-        self.in_prose(layout::marked(finding, text))
+        self.in_prose(finding.marked(text))
     }
 }
 

@@ -7,7 +7,7 @@
 use reading::hash::{HashMap, HashSet};
 
 use engine::cluster::{self, IdSource, IdValue, Lookup, Model};
-use engine::diagnostic::layout::{About, is_about};
+use engine::diagnostic::About;
 use engine::diagnostic::{self, Code, Diagnostic, Effect, Severity};
 use engine::kafka::catalog::{self, ChangeKind, DefaultValue, KeyChange, Scope};
 use engine::kafka::cluster_id;
@@ -218,13 +218,13 @@ fn findings(before: &Report, after: &Report, nodes: &[Node]) -> Vec<(Kind, Diagn
 
 fn kind(d: &Diagnostic) -> Kind {
     // A check only warns of an unsupported release, since the files may not name the operator that runs.
-    if is_refusal(d) || is_about(d.code, About::UnsupportedRelease) {
+    if is_refusal(d) || d.code.is_about(About::UnsupportedRelease) {
         return Kind::Refused;
     }
-    if is_about(d.code, About::Deprecation) {
+    if d.code.is_about(About::Deprecation) {
         return Kind::Deprecated;
     }
-    if is_about(d.code, About::IgnoredSetting) && d.severity >= Severity::Warning {
+    if d.code.is_about(About::IgnoredSetting) && d.severity >= Severity::Warning {
         Kind::Lost
     } else {
         Kind::Found
@@ -252,7 +252,7 @@ fn mended(
     // A finding that was only possible is not fixed just because the release is known.
     let was_sure = |d: &Diagnostic| d.severity == Severity::Error || d.refused_in.is_empty();
     let gone = |d: &&Diagnostic| {
-        !is_about(d.code, About::Deprecation)
+        !d.code.is_about(About::Deprecation)
             && was_sure(d)
             && !still.contains(&identity(d, before))
             && !is_lost(d)

@@ -10,7 +10,6 @@ use crate::input::{Input, baseline, node_files};
 use crate::invocation::{Command, Purpose};
 use crate::output::plan;
 use crate::plan::{Cluster, Plan, Verdict};
-use engine::diagnostic::layout::is_worsened;
 use engine::diagnostic::{Diagnostic, Severity};
 use engine::homes;
 use engine::nested::{self, Owners};
@@ -102,7 +101,7 @@ fn leave_out_errors_of_untouched_clusters(input: &Input, before: &Revision, afte
     let may_be_old = |finding: &mut Diagnostic| {
         input.is_error_without_history(finding, sources)
             && input.known.old.knows(finding)
-            && !is_worsened(finding)
+            && !finding.has_become_worse()
     };
     let errors = Vec::from_iter(after.report.diagnostics.extract_if(.., may_be_old));
     if errors.is_empty() {

@@ -15,7 +15,7 @@ use crate::output;
 use crate::paths::folder_of;
 use engine::diagnostic::Code;
 use engine::kafka::version::Release;
-use engine::report::{Cluster, Report, may_lack_nodes};
+use engine::report::{Cluster, Report};
 use reading::sort::{Groups, Order as _};
 use reading::source::path;
 
@@ -173,7 +173,7 @@ fn text(report: &Report, folder: &str, extend: Option<&str>) -> String {
 /// Do its paths stand for this cluster, and for no other? Inventories and overlays share their files.
 fn can_be_declared(cluster: &Cluster, report: &Report, folder: &str) -> bool {
     // A declared cluster counts as complete.
-    if cluster.nodes.is_empty() || may_lack_nodes(cluster) {
+    if cluster.nodes.is_empty() || cluster.may_lack_nodes() {
         return false;
     }
 

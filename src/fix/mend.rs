@@ -10,7 +10,7 @@ use crate::fix::{self, Plan, cure};
 use crate::input::Input;
 use crate::output;
 use engine::cluster::Model;
-use engine::diagnostic::{Code, Diagnostic, Edit, Fix, Safety, Severity, layout};
+use engine::diagnostic::{Code, Diagnostic, Edit, Fix, Safety, Severity};
 use engine::effective;
 use engine::fixes::{self, Harm};
 use engine::mention::{marking, mention};
@@ -124,12 +124,11 @@ impl Refusal {
     pub(super) fn apply_to(&self, finding: &mut Diagnostic) {
         let had_fix = !std::mem::take(&mut finding.fixes).is_empty();
         if had_fix && let Some(advice) = &self.together {
-            layout::add_advice(finding, advice.clone());
+            finding.add_advice(advice.clone());
         } else if had_fix && let Some(next) = &self.brings {
-            layout::add_advice(
-                finding,
-                format!("This change alone is not enough. Before you deploy it, also correct {next}."),
-            );
+            finding.add_advice(format!(
+                "This change alone is not enough. Before you deploy it, also correct {next}."
+            ));
         }
     }
 }
@@ -194,9 +193,7 @@ impl<'i> Mender<'i> {
                     refusal.apply_to(d);
                     refusal.harm.to_string()
                 }
-                None if layout::is_fix_withheld(d) => {
-                    "change more of the text than one node's values".to_owned()
-                }
+                None if d.is_fix_withheld => "change more of the text than one node's values".to_owned(),
                 None => continue,
             };
             d.fixes.clear();

@@ -26,7 +26,9 @@ mod tests {
         };
         let edits: Vec<_> = what.iter().map(edit).collect();
         let span = edits.first().unwrap().span;
-        Diagnostic::new(Code::KL101, span, "x").fix(Fix { safety, message: "fix".into(), edits })
+        let mut finding = Diagnostic::new(Code::KL101, span, "x");
+        finding.fixes.push(Fix { safety, message: "fix".into(), edits });
+        finding
     }
 
     fn report(text: &[u8]) -> Report {

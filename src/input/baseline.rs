@@ -3,7 +3,7 @@
 use super::Input;
 use crate::failure::Failure;
 use crate::invocation::{Invocation, Purpose, helps, typed_path};
-use engine::diagnostic::{Baseline, files_with_alike};
+use engine::diagnostic::Baseline;
 use engine::report::Report;
 use engine::rules::join_names;
 use engine::settings::Settings;
@@ -56,7 +56,7 @@ pub(crate) fn note_on_move(input: &Input, report: &Report) -> Option<String> {
 
     let note = |baseline: &Baseline, settings: &Settings, invocation: &Invocation| {
         let base = &settings.path_base;
-        let mut gone = files_with_alike(baseline, &report.diagnostics);
+        let mut gone = baseline.files_with_alike(&report.diagnostics);
         gone.retain(|file| !fs::exists(path::join(&base.folder, file)));
         let (exist, them) = match gone.len() {
             0 => return None,

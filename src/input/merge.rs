@@ -1,7 +1,6 @@
 //! In the commit of a merge, a finding is only new if it is new to each of the parents.
 
 use super::{Input, first_folder, moved};
-use engine::diagnostic::layout::is_worsened;
 use engine::diagnostic::{Baseline, Code, Diagnostic};
 use engine::rules::Revision;
 use reading::hash::HashSet;
@@ -44,7 +43,7 @@ impl Input {
         let changed = HashSet::from_iter(since_parent.report.diagnostics.iter().flat_map(subjects));
         let old = Baseline::of(&parent.report.diagnostics, &parent.report.sources, &self.settings.path_base);
         let moved = moved::findings(parent, &since_parent);
-        let worsened = since_parent.report.diagnostics.iter().filter(|finding| is_worsened(finding));
+        let worsened = since_parent.report.diagnostics.iter().filter(|finding| finding.has_become_worse());
         let worsened = HashSet::from_iter(worsened.map(|finding| finding.fingerprint));
 
         for finding in std::mem::take(&mut now.report.diagnostics) {

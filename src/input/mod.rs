@@ -27,7 +27,6 @@ use std::sync::{Arc, Mutex, PoisonError};
 use crate::failure::Failure;
 use crate::invocation::{Invocation, helps};
 use engine::cluster::Model;
-use engine::diagnostic::layout::{add_advice, is_worsened};
 use engine::diagnostic::{Baseline, Diagnostic, Severity};
 use engine::nested::Owners;
 use engine::report::Report;
@@ -142,12 +141,12 @@ impl Input {
             if !in_baseline && !is_old {
                 return true;
             }
-            if is_worsened(d) {
-                add_advice(d, WORSENED.to_owned());
+            if d.has_become_worse() {
+                d.add_advice(WORSENED.to_owned());
                 return true;
             }
             if !in_baseline && self.is_error_without_history(d, sources) {
-                add_advice(d, WITHOUT_HISTORY.to_owned());
+                d.add_advice(WITHOUT_HISTORY.to_owned());
                 return true;
             }
             left_out.by_baseline += usize::from(in_baseline);
@@ -155,7 +154,7 @@ impl Input {
             false
         });
         for known in baseline.iter().chain([old]) {
-            report.diagnostics.iter_mut().for_each(|d| engine::diagnostic::keep_new_topics(d, known));
+            report.diagnostics.iter_mut().for_each(|d| known.keep_new_topics(d));
         }
 
         for parent in &self.known.merged {

@@ -3,7 +3,7 @@
 
 use engine::change::compare;
 use engine::cluster::Node;
-use engine::diagnostic::{Diagnostic, party};
+use engine::diagnostic::Diagnostic;
 use engine::rules::Revision;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
@@ -35,12 +35,12 @@ pub(super) fn findings(before: &Revision, now: &Revision) -> HashSet<u64> {
     for d in gone {
         let subject = nodes(d, |name| names.get(name).copied())
             .unwrap_or_else(|| Subject::File(files.new_name(old_files.name(d.primary.span.file))));
-        open.entry((d.rule(), d.keys.first(), party::names(d), subject)).or_default().push(d);
+        open.entry((d.rule(), d.keys.first(), d.party_names(), subject)).or_default().push(d);
     }
     for d in came {
         let subject = nodes(d, |name| kept.get(name).copied())
             .unwrap_or_else(|| Subject::File(new_files.name(d.primary.span.file).to_owned()));
-        let old = open.get_mut(&(d.rule(), d.keys.first(), party::names(d), subject)).and_then(Vec::pop);
+        let old = open.get_mut(&(d.rule(), d.keys.first(), d.party_names(), subject)).and_then(Vec::pop);
         if old
             .is_some_and(|old| old.severity >= d.severity && d.keys.iter().all(|key| old.keys.contains(key)))
         {
@@ -64,12 +64,12 @@ fn left_by_repair(
     let mut earlier = HashMap::default();
     for old in gone {
         for (label, _) in old.labels() {
-            earlier.insert((old.rule(), &old.keys, party::names(old), marked(before, label.span)), *old);
+            earlier.insert((old.rule(), &old.keys, old.party_names(), marked(before, label.span)), *old);
         }
     }
 
     let is_left = |new: &&&Diagnostic| {
-        let old = earlier.get(&(new.rule(), &new.keys, party::names(new), marked(now, new.primary.span)));
+        let old = earlier.get(&(new.rule(), &new.keys, new.party_names(), marked(now, new.primary.span)));
         old.is_some_and(|old| {
             old.severity >= new.severity
                 && new.nodes.len() < old.nodes.len()
@@ -80,8 +80,8 @@ fn left_by_repair(
 }
 
 fn only_in<'r>(one: &'r Revision, other: &Revision) -> Vec<&'r Diagnostic> {
-    let known: HashSet<_> = other.report.diagnostics.iter().map(|d| (party::identity(d), &d.nodes)).collect();
-    one.report.diagnostics.iter().filter(|d| !known.contains(&(party::identity(d), &d.nodes))).collect()
+    let known: HashSet<_> = other.report.diagnostics.iter().map(|d| (d.stable_id(), &d.nodes)).collect();
+    one.report.diagnostics.iter().filter(|d| !known.contains(&(d.stable_id(), &d.nodes))).collect()
 }
 
 /// The nodes of a finding, if it has some and all of them are in both revisions.

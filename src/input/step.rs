@@ -4,8 +4,8 @@ use super::Input;
 use super::pasted::Texts;
 use crate::plan;
 use engine::cluster::stage::{ReplacedValues, Stages};
+use engine::rules::Revision;
 use engine::rules::rollout::has_data_at_stake;
-use engine::rules::{Revision, needs_plain_start};
 use engine::settings::{self, Settings};
 use reading::source::Files;
 
@@ -43,7 +43,7 @@ pub(super) fn with_plain_starts(
     let mut settings = settings::with_plain_starts(&input.settings);
     let before = earlier(&input.texts, files, roots, &mut settings);
     let after = later(&before, input, &input.disk(), &settings);
-    needs_plain_start(&after, Some(&before)).then_some((before, settings))
+    after.needs_plain_start(Some(&before)).then_some((before, settings))
 }
 
 /// Only a plan shows which nodes restart, so one is made first if KL973 or KL974 needs to know.

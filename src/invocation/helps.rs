@@ -2,7 +2,7 @@
 
 use super::Invocation;
 use engine::diagnostic::own_commands::{ACCEPT, CREATE_BASELINE, PLAN, SAVE_STATE};
-use engine::diagnostic::{Code, Diagnostic, HelpPart, layout};
+use engine::diagnostic::{Code, Diagnostic, HelpPart};
 use reading::hash::HashMap;
 
 const WORDS: [(&str, &[&str]); 3] =
@@ -30,11 +30,11 @@ pub(crate) fn complete(findings: &mut [Diagnostic], invocation: &Invocation) {
             accept += &format!(", which accepts every {rule} of this change");
         }
 
-        let mut parts = layout::advice(finding);
+        let mut parts = finding.advice();
         for text in parts.iter_mut().flat_map(HelpPart::texts_mut) {
             *text = completed(text, invocation).replace(ACCEPT, &accept);
         }
-        layout::set_advice(finding, parts);
+        finding.set_advice(parts);
     }
 }
 

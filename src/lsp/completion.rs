@@ -9,7 +9,7 @@ use super::cursor::{Cursor, configures};
 use super::editor::{Editor, Texts};
 use crate::output::key;
 use engine::cluster::{DocumentKind, Model, Node, image_facts};
-use engine::diagnostic::{Secrets, is_part_of_secret, mask};
+use engine::diagnostic::{Secrets, mask};
 use engine::image::{Facts, style};
 use engine::kafka::catalog::{self, Def, Scope, Type};
 use engine::kafka::history;
@@ -62,7 +62,7 @@ fn variables(cursor: &Cursor<'_>) -> Option<(usize, Vec<Choice>)> {
         is_deprecated: false,
     };
     let mut variables = cursor.variables();
-    variables.retain(|(name, _)| !is_part_of_secret(&secrets, name.as_str(), name));
+    variables.retain(|(name, _)| !secrets.is_part_of_secret(name.as_str(), name));
     Some((start, variables.iter().map(choice).collect()))
 }
 

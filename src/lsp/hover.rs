@@ -7,7 +7,7 @@ use super::markup::{self, Block};
 use crate::key_names::one_key;
 use crate::output::{key, plain};
 use engine::cluster::Node;
-use engine::diagnostic::{Secrets, is_part_of_secret};
+use engine::diagnostic::Secrets;
 use engine::kafka::version::VersionSet;
 use reading::source::Span;
 
@@ -44,7 +44,7 @@ fn variable(cursor: &Cursor<'_>) -> Option<(Span, Vec<Block>)> {
 fn about_key(cursor: &Cursor<'_>) -> Option<(Span, Vec<Block>)> {
     let secrets = Secrets::new(cursor.sources());
     let mut settings = cursor.settings();
-    settings.retain(|(_, setting)| !is_part_of_secret(&secrets, setting.key(), &setting.name));
+    settings.retain(|(_, setting)| !secrets.is_part_of_secret(setting.key(), &setting.name));
     let word = cursor.word();
     let name = cursor.sources().text(word).into_owned();
     // A variable may go into several settings. The shortest has the least besides it.

@@ -9,7 +9,7 @@ use std::io;
 
 use super::text::{Audience, tamed};
 use super::{Views, plain};
-use engine::diagnostic::{is_part_of_secret, mask};
+use engine::diagnostic::mask;
 use engine::path_base::PathBase;
 use reading::compose::{Problem, Resolved, Service};
 use reading::container::{Gap, MountKind, MountSource, Port, PortRange};
@@ -164,7 +164,7 @@ fn service(s: &Service, path_base: &PathBase, views: &Views<'_>) -> Vec<Field> {
         // A mapping has no order, so the names are sorted.
         let mut all: Vec<_> = s.environment.iter().collect();
         let name = |v: &reading::compose::Variable| {
-            let is_secret = is_part_of_secret(&views.secrets, v.name.as_str(), &v.name);
+            let is_secret = views.secrets.is_part_of_secret(v.name.as_str(), &v.name);
             if is_secret { mask::HIDDEN } else { v.name.as_str() }.to_owned()
         };
         all.order_by_key(|v| name(v));

@@ -124,9 +124,10 @@ mod tests {
         let env = report.sources.add(".env", "ID=x\n".as_bytes());
         let file = report.sources.add("a.properties", "id=$ID\nid=y\nid=y\nid=z\nid=y\n".as_bytes());
         let at = |what, n| find(&report, file, what, n);
-        let finding =
+        let mut finding =
             Diagnostic::new(Code::KL130, find(&report, env, "x", 0), "the ids differ").label("wrong");
-        let finding = engine::diagnostic::layout::with_trail(finding, at("$ID", 0), "used here through ID")
+        finding.push_trail(at("$ID", 0), "used here through ID");
+        let finding = finding
             .related(at("y", 0), "an id")
             .related(at("y", 1), "an id")
             .related(at("z", 0), "an id")

@@ -9,8 +9,8 @@ use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, capital, plain};
 use crate::pages;
 use engine::cluster::{KafkaSettings, Lookup, Model};
+use engine::diagnostic::Secrets;
 use engine::diagnostic::code::META;
-use engine::diagnostic::{Secrets, shown_topic_name};
 use engine::image::{Family, of_family};
 use engine::kafka::catalog::{self, ChangeKind, Def, DefaultValue, Scope, Type};
 use engine::kafka::history::{self, Step};
@@ -521,7 +521,7 @@ pub(crate) fn here(key: &str, report: &Report, model: &Model) -> Here {
     for topic in &model.topics {
         for (_, text) in topic.configs.iter().filter(|(name, _)| name.as_str() == key) {
             let place = place(Some(text.span()), "command", &views);
-            let name = format!("topic {}", shown_topic_name(&secrets, &topic.name).replace(HOLE, "${…}"));
+            let name = format!("topic {}", secrets.topic_name(&topic.name).replace(HOLE, "${…}"));
             let shown = text.as_str().replace(HOLE, "${…}");
             rows.push((name, value(key, key, &views.value(key, &shown, Some(text.span())), &place)));
         }

@@ -5,7 +5,7 @@ use std::io;
 use super::text::{Audience, tamed};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, concise, count, plain};
-use engine::diagnostic::{Code, Diagnostic, Severity, layout};
+use engine::diagnostic::{Code, Diagnostic, Severity};
 use engine::report::Report;
 use engine::rules::log::{
     KnownLine, LogMask, OpenCauses, SizeLimits, TooLarge, findings_behind, open_causes, without_colours,
@@ -237,9 +237,8 @@ fn details(rule: Code, ending: &str, options: &Options, out: &mut dyn io::Write)
 fn stopping(report: &Report) -> Vec<&Diagnostic> {
     let formations = report.clusters.iter().filter_map(|cluster| cluster.formation.as_ref());
     let obstacles = formations.flat_map(|formation| &formation.obstacles);
-    let rules = HashSet::from_iter(
-        obstacles.map(|obstacle| obstacle.code).filter(|code| !layout::lets_nodes_run(*code)),
-    );
+    let rules =
+        HashSet::from_iter(obstacles.map(|obstacle| obstacle.code).filter(|code| !code.lets_nodes_run()));
     report.diagnostics.iter().filter(|d| d.severity > Severity::Info && rules.contains(&d.code)).collect()
 }
 

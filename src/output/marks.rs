@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::fmt;
 
-use engine::diagnostic::{Code, Diagnostic, Severity, layout};
+use engine::diagnostic::{Code, Diagnostic, Severity};
 use engine::kafka::catalog::{self, Scope};
 use engine::report::{Client, Cluster, Node, Report};
 use reading::hash::HashMap;
@@ -90,7 +90,7 @@ impl<'r> Marks<'r> {
             let is_in_line = |span| self.sources.line(span) == self.sources.line(place);
             // The first label may be on another node, or on the line that picks the file.
             let has_other_label = || {
-                (finding.at_fault().next() != Some(node) || layout::is_marked_elsewhere(finding, place))
+                (finding.at_fault().next() != Some(node) || finding.is_marked_elsewhere(place))
                     && finding.labels().any(|(label, _)| is_in_line(label.span))
             };
 

@@ -62,8 +62,8 @@ pub(crate) use changes::changes;
 pub(crate) use json::show as show_json;
 pub(crate) use json::upgrade as upgrade_json;
 pub(crate) use statistics::statistics;
-pub(crate) use summary::{Run, closing_after, is_about_harm, not_checked, summary_of_faults, with_verdicts};
 pub(crate) use summary::summary;
+pub(crate) use summary::{Run, closing_after, is_about_harm, not_checked, summary_of_faults, with_verdicts};
 pub(crate) use text::plain;
 
 /// How findings are written.
@@ -396,7 +396,7 @@ impl<'r> View<'r> {
 pub(crate) mod tests {
     use super::*;
     use engine::cluster::{ClusterRef, Ref};
-    use engine::diagnostic::{Code, layout};
+    use engine::diagnostic::Code;
     use engine::kafka::version::VersionSet;
     use engine::mention::{Mention, marking};
     use engine::report::{Cluster, Node};
@@ -457,19 +457,17 @@ pub(crate) mod tests {
                 .label("not on a volume")
                 .help("Data is lost with the container. Mount a volume there.")
                 .key("log.dirs")
-                .node(&name)
-                .cluster(ClusterRef::of(0));
-            layout::set_marks_aside(&mut shared);
+                .node(&name);
+            shared.set_marks_aside();
             let id = find(&report, file, &host.to_string(), 1);
-            let hint = Diagnostic::new(Code::KL607, id, "a hint")
-                .severity(Severity::Info)
-                .cluster(ClusterRef::of(0));
-            let error = Diagnostic::new(Code::KL101, id, "an error").cluster(ClusterRef::of(0));
+            let hint = Diagnostic::new(Code::KL607, id, "a hint").severity(Severity::Info);
+            let error = Diagnostic::new(Code::KL101, id, "an error");
             report.diagnostics.extend((host == 1).then_some(hint));
             report.diagnostics.push(shared);
             report.diagnostics.extend((host == 3).then_some(error));
             cluster.nodes.push(node(&name, host));
         }
+        report.diagnostics.iter_mut().for_each(|finding| finding.cluster = Some(ClusterRef::of(0)));
         report.clusters.push(cluster);
         report
     }

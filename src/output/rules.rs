@@ -10,7 +10,7 @@ use super::wrap::{width, wrap};
 use super::{BOLD, DIM, Options, RESET, page, paint};
 use crate::pages;
 use engine::diagnostic::code::META;
-use engine::diagnostic::themes::{FOUNDING_RULES, theme};
+use engine::diagnostic::themes::FOUNDING_RULES;
 use engine::diagnostic::{Code, Meta, Safety};
 
 /// Columns that a summary needs to be readable next to its rule. With fewer, it goes below the rule.
@@ -33,10 +33,10 @@ pub(crate) fn fitted_table(options: &Options, out: &mut dyn io::Write) -> io::Re
     let header = ["  CODE", "NAME", "SEVERITY", "FIX", "FINDS"].map(|title| screen.painted(DIM, title));
     add_row(&mut screen, &header);
 
-    for rules in META.chunk_by(|one, next| theme(one.code) == theme(next.code)) {
+    for rules in META.chunk_by(|one, next| one.code.theme() == next.code.theme()) {
         let Some(first) = rules.first() else { continue };
         screen.gap();
-        screen.paragraph(&screen.painted(BOLD, theme(first.code)));
+        screen.paragraph(&screen.painted(BOLD, first.code.theme()));
         for meta in rules {
             let cells = cells(meta, &screen);
             add_row(&mut screen, &cells);

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::View;
-use engine::diagnostic::{Diagnostic, HelpPart, layout, mask};
+use engine::diagnostic::{Diagnostic, HelpPart, mask};
 use reading::comments;
 
 /// A finding is compared with this many words of a line. The others stay hidden.
@@ -166,7 +166,7 @@ fn texts(d: &Diagnostic) -> impl Iterator<Item = &str> {
 fn quotes(d: &Diagnostic) -> Vec<String> {
     let mut quotes =
         Vec::from_iter(texts(d).flat_map(|text| text.split('`').skip(1).step_by(2)).map(str::to_owned));
-    for part in layout::advice(d) {
+    for part in d.advice() {
         if let HelpPart::Lines(lines) = part {
             quotes.extend(lines);
         }

@@ -40,8 +40,8 @@ mod tests {
     #[test]
     fn the_most_frequent_rule_comes_first() {
         let mut report = super::super::tests::two_hosts();
-        let one = report.diagnostics.first().cloned().unwrap();
-        let other = engine::diagnostic::Diagnostic { code: Code::KL118, severity: Severity::Warning, ..one };
+        let mut other = report.diagnostics.first().cloned().unwrap();
+        (other.code, other.severity) = (Code::KL118, Severity::Warning);
         report.diagnostics.extend(vec![other; 11]);
         let mut out = Vec::new();
         statistics(&report, false, &mut out).unwrap();

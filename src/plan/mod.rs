@@ -37,7 +37,7 @@ use crate::invocation::{Command, Invocation};
 use engine::change::ClusterChange;
 use engine::diagnostic::{Diagnostic, Severity};
 use engine::mention::marking;
-use engine::report::{Report, may_lack_nodes};
+use engine::report::Report;
 use engine::rules::rollout::{Comparable, Transition};
 use engine::rules::{Revision, join_names};
 use findings::{ByCluster, Findings, has_errors};
@@ -168,7 +168,7 @@ impl<'r> Cluster<'r> {
             Some(cluster) => new.report.clusters.get(cluster)?,
             None => old.report.clusters.get(change.before?)?,
         };
-        let nodes = Nodes::compare(change, old, new, may_lack_nodes(summary));
+        let nodes = Nodes::compare(change, old, new, summary.may_lack_nodes());
         let findings = all_findings.of(change);
         let state = change.after.and_then(|cluster| new.revision.clusters.get(cluster)?.state.as_deref());
         let cluster = Transition { before: old.revision, model: new.model, nodes: &change.nodes, state };
@@ -191,7 +191,7 @@ impl<'r> Cluster<'r> {
         if !rollout.is_refused() {
             unknown.extend(nodes.unjudged());
         }
-        if may_lack_nodes(summary) && nodes.is_any_touched() {
+        if summary.may_lack_nodes() && nodes.is_any_touched() {
             unknown.push("some of its nodes are not in these files".to_owned());
         }
         if !nodes.removed.is_empty() && (all_findings.has_broken_file || all_findings.has_unread_file) {

@@ -7,7 +7,7 @@ use super::follow_ups;
 use super::nodes::Nodes;
 use super::notes;
 use engine::cluster::{Cluster, Node, NodeRef};
-use engine::diagnostic::layout::{About, is_about};
+use engine::diagnostic::About;
 use engine::diagnostic::{Code, Diagnostic, Effect, Severity};
 use engine::rules::rollout::{self, Action, Instructions, Order, Outage, Transition, is_harmless_repair};
 use engine::rules::{Revision, join_names};
@@ -273,7 +273,7 @@ fn does_harm(finding: &Diagnostic, running: &HashSet<&str>) -> bool {
         // The steps stay the same, and say what stops.
         _ if finding.code == Code::KL973 => false,
         _ if follow_ups::can_wait(finding) => false,
-        _ if finding.nodes.is_empty() && is_about(finding.code, About::Neighbour) => false,
+        _ if finding.nodes.is_empty() && finding.code.is_about(About::Neighbour) => false,
         Effect::RefusesStart | Effect::CannotJoin => true,
         _ if finding.code.is_about_change() => true,
         _ if finding.nodes.is_empty() => !running.is_empty() && finding.client.is_none(),

@@ -1,7 +1,7 @@
 //! Advice is written for the program. Where it needs the command line, the page says what to do instead.
 
 use crate::output::html::prose;
-use engine::diagnostic::{ProgramOption, layout};
+use engine::diagnostic::{Diagnostic, ProgramOption};
 use engine::report::Report;
 use reading::sort::distinct;
 
@@ -9,7 +9,7 @@ use reading::sort::distinct;
 pub(super) fn notes(report: &Report) -> String {
     let mut html = String::new();
     for (option, instead) in
-        distinct(report.diagnostics.iter().flat_map(layout::options)).into_iter().map(replacement)
+        distinct(report.diagnostics.iter().flat_map(Diagnostic::needed_options)).into_iter().map(replacement)
     {
         html +=
             &format!("<p class=\"note\">{}</p>", prose(&format!("This page has no {option}: {instead}.")));

@@ -54,7 +54,7 @@ pub fn lint_since(
     if before.is_none() && Stages::of(&now.model).replaced_values == ReplacedValues::ProbablyUsed {
         let wider = with_plain_starts(&settings);
         let revision = examine(&wider);
-        if rules::needs_plain_start(&revision, None) {
+        if revision.needs_plain_start(None) {
             (now, settings) = (revision, wider);
         }
     }

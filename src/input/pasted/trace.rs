@@ -2,7 +2,7 @@
 
 use super::Paste;
 use super::file::File;
-use engine::diagnostic::{Diagnostic, Edit, layout, mask};
+use engine::diagnostic::{Diagnostic, Edit, mask};
 use engine::report::Report;
 use reading::hash::HashMap;
 use reading::sort::Order as _;
@@ -36,7 +36,7 @@ pub(super) fn back(paste: &Paste, report: &mut Report) {
         }
     }
     for cluster in report.clusters.iter_mut() {
-        engine::report::move_places(cluster, &|span| trace.span(span));
+        cluster.move_places(&|span| trace.span(span));
     }
 }
 
@@ -65,10 +65,10 @@ impl Trace<'_> {
         let had_fix = !finding.fixes.is_empty();
         finding.fixes.retain_mut(|fix| fix.edits.iter_mut().all(|edit| self.edit(edit, sources)));
         if had_fix && finding.fixes.is_empty() {
-            layout::withhold_fix(finding);
+            finding.is_fix_withheld = true;
         }
-        finding.fingerprint_file = finding.fingerprint_file.or(Some(finding.primary.span.file));
-        layout::move_places(finding, &|span| self.span(span));
+        finding.pin_fingerprint_file();
+        finding.move_places(&|span| self.span(span));
     }
 
     /// Returns false if the edit would not do the same in the text.

@@ -2,7 +2,7 @@
 
 use crate::members::Members;
 use crate::names::own_name;
-use engine::diagnostic::{Diagnostic, HelpPart, layout, party};
+use engine::diagnostic::{Diagnostic, HelpPart};
 use engine::mention::{Mention, names_in, renamed, unmarked};
 use engine::report::Report;
 use reading::sort::distinct;
@@ -15,12 +15,12 @@ const MOST_VALUES: usize = 2;
 
 /// The pieces of advice in the help of `other` that `first` does not have.
 pub(super) fn own_help(first: &Diagnostic, other: &Diagnostic) -> Vec<HelpPart> {
-    let known = layout::advice(first);
+    let known = first.advice();
     let for_any = Vec::from_iter(known.iter().map(|part| for_any_node(first, part)));
 
     let mut own = Vec::new();
     let mut is_new = false;
-    for part in layout::advice(other) {
+    for part in other.advice() {
         // Lines to paste belong to the text before them.
         is_new &= matches!(part, HelpPart::Lines(_));
         is_new |= !known.contains(&part) && !for_any.contains(&for_any_node(other, &part));
@@ -33,7 +33,7 @@ pub(super) fn own_help(first: &Diagnostic, other: &Diagnostic) -> Vec<HelpPart> 
 
 /// The values in the `own` help of another node, if it only repeats advice of `first` with these.
 pub(super) fn own_values(first: &Diagnostic, own: &[HelpPart]) -> Option<String> {
-    let known = layout::advice(first);
+    let known = first.advice();
     match own {
         [HelpPart::Text(text)] => known.iter().find_map(|part| match part {
             HelpPart::Text(model) => differing_values(model, text),
@@ -112,8 +112,8 @@ fn other_word<'d>(first: &Diagnostic, other: &'d Diagnostic) -> Option<&'d str> 
 
 /// "The same applies to" another client would wrongly say that this client connects to the node in the `first` message.
 fn has_other_client_and_node(first: &Diagnostic, other: &Diagnostic) -> bool {
-    let [own, theirs] = [first, other].map(|d| names_in(layout::marked(d, &d.message)));
-    party::names(first) != party::names(other)
+    let [own, theirs] = [first, other].map(|d| names_in(d.marked(&d.message)));
+    first.party_names() != other.party_names()
         && own.zip(theirs).filter(|(own, theirs)| own != theirs).count() > 1
 }
 
@@ -134,7 +134,7 @@ fn for_any_node(d: &Diagnostic, part: &HelpPart) -> String {
 impl Members<'_> {
     /// Does `other` only repeat `first`: for another node or client, or for another key of the same nodes?
     pub(super) fn repeats(&self, first: &Diagnostic, other: &Diagnostic, sources: &Sources) -> bool {
-        let bare = |d: &Diagnostic, text: &str| self.without_names(layout::marked(d, text));
+        let bare = |d: &Diagnostic, text: &str| self.without_names(d.marked(text));
         let has_same_words = bare(first, &first.message) == bare(other, &other.message)
             && bare(first, &first.primary.message) == bare(other, &other.primary.message);
         let has_other_key = first.nodes == other.nodes && other_word(first, other).is_some();
@@ -144,15 +144,15 @@ impl Members<'_> {
 
     /// The key or the clients that `other` names in place of those of `first`.
     pub(super) fn own_subject(&self, first: &Diagnostic, other: &Diagnostic) -> Option<String> {
-        let mut clients = party::names(other);
-        clients.retain(|name| !party::names(first).contains(name));
+        let mut clients = other.party_names();
+        clients.retain(|name| !first.party_names().contains(name));
         if !clients.is_empty() {
             return Some(clients.join(", "));
         }
 
         // Nodes differ in their names, ids and ports anyway, and the marked value shows those better.
         let words = |d: &Diagnostic| {
-            self.without_names(layout::marked(d, &d.message)).replace(|c: char| c.is_ascii_digit(), "")
+            self.without_names(d.marked(&d.message)).replace(|c: char| c.is_ascii_digit(), "")
         };
         let word = other_word(first, other).filter(|_| words(first) != words(other))?;
         Some(word.trim_matches('`').to_owned())
@@ -162,7 +162,7 @@ impl Members<'_> {
     pub(super) fn kind(&self, d: &Diagnostic, report: &Report) -> String {
         let labels = d.labels().map(|(label, _)| label.message.as_ref());
         let texts = [d.message.as_str(), &d.help].into_iter().chain(labels);
-        let words: String = texts.map(|text| self.without_names(layout::marked(d, text))).collect();
+        let words: String = texts.map(|text| self.without_names(d.marked(text))).collect();
         Members::with_rule_and_value(&words, d, report)
     }
 
@@ -171,8 +171,8 @@ impl Members<'_> {
         if d.nodes.is_empty() {
             return self.kind(d, report);
         }
-        let why = HelpPart::join(layout::advice(d).get(..1).unwrap_or_default());
-        let texts = [layout::marked(d, &d.message), &why, layout::marked(d, &d.primary.message)];
+        let why = HelpPart::join(d.advice().get(..1).unwrap_or_default());
+        let texts = [d.marked(&d.message), &why, d.marked(&d.primary.message)];
 
         let mut words = self.without_names(&texts.join("\n"));
         words.retain(|c| !c.is_ascii_digit());

@@ -14,7 +14,7 @@ use super::sections::Fault;
 use super::snippet::{Mark, Pen};
 use crate::members::Members;
 use crate::names::Names;
-use engine::diagnostic::{Code, Diagnostic, HelpPart, Label, layout};
+use engine::diagnostic::{Code, Diagnostic, HelpPart, Label};
 use engine::mention::{Mention, names_in, renamed};
 use engine::report::Report;
 use engine::rules::join_names;
@@ -121,7 +121,7 @@ impl<'v, 'r> Page<'v, 'r> {
         let mut notes = Vec::new();
         match places.agreeing.as_slice() {
             [] => {}
-            [only] if starts_with_mention(layout::marked(finding, &only.message)) => {
+            [only] if starts_with_mention(finding.marked(&only.message)) => {
                 notes.push(format!(
                     "{} ({})",
                     about(finding, &only.message, names),
@@ -141,7 +141,7 @@ impl<'v, 'r> Page<'v, 'r> {
         }
 
         let mut rules = HashSet::from_iter([finding.code]);
-        for note in layout::notes(finding).iter().filter(|note| rules.insert(note.code)) {
+        for note in finding.notes.iter().filter(|note| rules.insert(note.code)) {
             notes.push(format!("this also causes {}: {}", note.code.id(), about(note, &note.message, names)));
         }
         notes
@@ -158,7 +158,7 @@ impl<'v, 'r> Page<'v, 'r> {
         let (place, text) = (self.views.place(label.span), about(finding, &label.message, names));
         let note = if text.is_empty() {
             format!("see also {place}")
-        } else if starts_with_mention(layout::marked(finding, &label.message)) {
+        } else if starts_with_mention(finding.marked(&label.message)) {
             format!("{text} ({place})")
         } else {
             format!("see also {place} ({text})")
@@ -175,7 +175,7 @@ impl<'v, 'r> Page<'v, 'r> {
         names: &Names<'_>,
     ) -> String {
         let node_of = |label: &Label| {
-            Some(names.in_sentence(names_in(layout::marked(finding, &label.message)).next()?).to_owned())
+            Some(names.in_sentence(names_in(finding.marked(&label.message)).next()?).to_owned())
         };
         // A label may only mark the name of a node. And if all nodes are at fault, it is the fault that they share.
         let text = |label: &Label| self.views.sources.text(label.span);

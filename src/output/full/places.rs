@@ -3,7 +3,7 @@
 use std::collections::hash_map::Entry;
 
 use crate::members::Members;
-use engine::diagnostic::{Diagnostic, Label, layout};
+use engine::diagnostic::{Diagnostic, Label};
 use engine::mention::names_in;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Sources, Span};
@@ -33,7 +33,7 @@ impl<'d> Places<'d> {
             // Each may point at the name of its own node.
             let value =
                 Some(value(label, sources)).filter(|value| !members.names.contains_key(value.as_str()));
-            match known.entry((members.without_names(layout::marked(finding, &label.message)), value)) {
+            match known.entry((members.without_names(finding.marked(&label.message)), value)) {
                 Entry::Occupied(group) => {
                     groups.get_mut(*group.get()).into_iter().for_each(|(_, same)| same.push(label));
                 }
@@ -51,7 +51,7 @@ impl<'d> Places<'d> {
         let (_, agreeing) = groups.remove(0);
 
         // If the line to compare with names its node, a further label in such a line only names it again.
-        let names_node = |label: &Label| names_in(layout::marked(finding, &label.message)).next().is_some();
+        let names_node = |label: &Label| names_in(finding.marked(&label.message)).next().is_some();
         let compared = agreeing.iter().chain([&evidence]).filter(|label| names_node(label));
         let lines = HashSet::from_iter(compared.map(|label| sources.line(label.span)));
         let repeats = |label: &&Label| lines.contains(&sources.line(label.span)) && names_node(label);
@@ -74,7 +74,7 @@ fn is_changed_by_fix(finding: &Diagnostic, label: &Label) -> bool {
 fn evidence<'d>(finding: &'d Diagnostic, sources: &Sources) -> Option<&'d Label> {
     let right: HashSet<Span> = finding.compared.iter().map(|(_, place)| *place).collect();
     let with_line = finding.related.iter().filter(|label| !sources.is_whole_file(label.span));
-    with_line.min_by_key(|label| (layout::leads_to_value(finding, label), !right.contains(&label.span)))
+    with_line.min_by_key(|label| (finding.leads_to_value(label), !right.contains(&label.span)))
 }
 
 fn value(label: &Label, sources: &Sources) -> String {

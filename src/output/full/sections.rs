@@ -10,7 +10,7 @@ use super::likeness::{own_help, own_values};
 use crate::members::Members;
 use crate::names::Names;
 use engine::cluster::ClusterRef;
-use engine::diagnostic::{Diagnostic, HelpPart, Safety, Severity, layout, paragraphs, party};
+use engine::diagnostic::{Diagnostic, HelpPart, Safety, Severity, paragraphs, party};
 use engine::report::Report;
 use engine::rules::join_names;
 use reading::hash::{HashMap, HashSet};
@@ -53,7 +53,7 @@ impl<'r> Fault<'r> {
             return Cow::Borrowed(self.first);
         }
 
-        let mut all = party::together(self.first, &self.further);
+        let mut all = self.first.together_with(&self.further);
         let of_others = HashSet::from_iter(self.others.iter().map(|other| other.primary.span));
         all.related.retain(|label| !of_others.contains(&label.span));
         Cow::Owned(all)
@@ -88,12 +88,12 @@ impl<'r> Fault<'r> {
 
     /// Does `other` only repeat the first finding about a client, for a further broker?
     pub(in crate::output) fn is_on_same_client(&self, other: &Diagnostic) -> bool {
-        other.primary.span == self.first.primary.span && party::cause(other).is_some()
+        other.primary.span == self.first.primary.span && other.shared_cause().is_some()
     }
 
     /// The help of the first node, then what differs for each of the others.
     pub(in crate::output) fn help(&self, names: &Names<'_>) -> Vec<HelpPart> {
-        let mut parts = paragraphs(layout::advice(&self.shown()));
+        let mut parts = paragraphs(self.shown().advice());
         let mut seen = HashSet::default();
         let others = self.others.iter().filter(|other| other.help != self.first.help);
         let mut differing = others.filter(|other| seen.insert((other.nodes.first(), &other.help)));
@@ -170,8 +170,8 @@ impl<'r> Series<'r> {
 
 impl<'r> Faults<'r> {
     fn push(&mut self, d: &'r Diagnostic, members: &Members<'_>, report: &Report) {
-        let cause = party::cause(d).map(|cause| (cause, d.rule(), d.severity, d.cluster, d.nodes.first()));
-        let (_, parties) = party::identity(d);
+        let cause = d.shared_cause().map(|cause| (cause, d.rule(), d.severity, d.cluster, d.nodes.first()));
+        let (_, parties) = d.stable_id();
         if let Some((at, known)) = cause.as_ref().and_then(|cause| self.causes.get_mut(cause))
             && known.insert(parties.clone())
             && let Some(fault) = self.list.get_mut(*at)

@@ -13,7 +13,7 @@ pub(super) struct JsonAnswer<'a> {
     check: &'static str,
     status: &'static str,
     reason: Cow<'a, str>,
-    help: Option<&'static str>,
+    help: Option<&'a str>,
     file: Option<&'a str>,
     line: Option<usize>,
 }
@@ -23,7 +23,7 @@ pub(super) fn json<'a>(answer: &'a Answer, report: &'a Report) -> JsonAnswer<'a>
         check: answer.check.name(),
         status: answer.status.name(),
         reason: plain(&answer.reason),
-        help: answer.help,
+        help: answer.help.as_deref(),
         file: answer.span.map(|span| report.sources.name(span.file)),
         line: answer.span.map(|span| report.sources.file(span.file).line_of(span.start) + 1),
     }

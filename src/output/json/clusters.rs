@@ -8,9 +8,7 @@ use super::answers::{self, JsonAnswer};
 use crate::output::Views;
 use engine::diagnostic::mask;
 use engine::kafka::version::VersionSet;
-use engine::report::{
-    Client, Cluster, ClusterVerdict, Connection, Evidence, Formation, Node, Report, Setting, Tolerance,
-};
+use engine::report::{Client, Cluster, Connection, Evidence, Formation, Node, Report, Setting, Tolerance};
 use reading::source::Span;
 
 #[derive(Serialize)]
@@ -175,7 +173,7 @@ pub(super) fn cluster<'a>(
         kafka_versions: names(cluster.versions()),
         nodes: cluster.nodes.iter().map(|n| node(n, report, settings)).collect(),
         clients: cluster.clients.iter().map(|c| client(c, report, settings.is_some())).collect(),
-        verdict: cluster.formation.as_ref().map(|formation| ClusterVerdict::of(formation).name()),
+        verdict: cluster.formation.as_ref().map(|formation| formation.verdict.name()),
         reason: cluster.formation.as_ref().map(|formation| formation.summary.as_str()),
         answers: cluster.answers.iter().map(|answer| answers::json(answer, report)).collect(),
         tools: None,

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::urn;
 use crate::output::{Views, plain};
-use engine::diagnostic::{Diagnostic, Fix, Label, layout};
+use engine::diagnostic::{Diagnostic, Fix, Label};
 use engine::report::Report;
 use reading::sort::distinct;
 use reading::source::Span;
@@ -79,7 +79,7 @@ pub(in crate::output) fn diagnostic<'a>(
         fingerprint: format!("{:016x}", d.fingerprint),
         labels: d.labels().map(|(l, primary)| label(l, primary, report, views)).collect(),
         fixes: d.fixes.iter().filter(|f| views.may_tell(f, d)).map(|f| fix(f, report)).collect(),
-        folded: distinct(layout::notes(d).iter().map(|note| note.code.id()).filter(|code| *code != meta.id)),
+        folded: distinct(d.notes.iter().map(|note| note.code.id()).filter(|code| *code != meta.id)),
     }
 }
 

@@ -263,6 +263,7 @@ mod tests {
                 unknown_image: None,
                 files: vec!["host1/compose.yml".into()],
                 cluster_id: None,
+                cluster_id_origin: None,
                 listeners: Some(vec![]),
                 voters: None,
                 starts: None,

@@ -6,7 +6,7 @@ use super::origins::Origin;
 use crate::names::Names;
 use crate::output::marks::{Mark, Marks};
 use crate::output::{Views, plain};
-use engine::report::{Cluster, Node, forecast};
+use engine::report::Node;
 use reading::hash::HashMap;
 use reading::sort::Groups;
 
@@ -107,7 +107,6 @@ pub(super) fn all<'r>(
 
 /// `None` if no file has one.
 pub(super) fn cluster_ids<'r>(
-    cluster: &Cluster,
     nodes: &[&'r Node],
     names: &'r Names<'_>,
     marks: &Marks<'_>,
@@ -115,7 +114,7 @@ pub(super) fn cluster_ids<'r>(
     let mut values = Vec::new();
     for node in nodes {
         let written = node.cluster_id.as_deref();
-        let origin = forecast(cluster).and_then(|forecast| forecast.id_origins.get(&node.name));
+        let origin = node.cluster_id_origin.as_ref();
         values.push(Value {
             written,
             shown: plain(written.unwrap_or("(not known)")).into_owned(),

@@ -91,7 +91,7 @@ impl Page<'_, '_> {
 
         self.verdict(cluster, checklist);
         self.nodes(&nodes, &names);
-        let mut settings = Vec::from_iter(comparison::cluster_ids(cluster, &nodes, &names, &self.marks));
+        let mut settings = Vec::from_iter(comparison::cluster_ids(&nodes, &names, &self.marks));
         settings.extend(comparison::all(&nodes, &names, self.wanted.defaults, &self.views, &self.marks));
         settings::write(&settings, nodes.len(), &self.views, &mut self.sheet);
         self.between_nodes(&nodes, &names);

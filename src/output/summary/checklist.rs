@@ -8,11 +8,9 @@ use super::verdict::{self, Verdict};
 use super::{Checklist, Depth, Grade, Reader, Row};
 use crate::names::Names;
 use crate::output::{all_of, count, plain};
-use engine::diagnostic::{Remedy, layout};
+use engine::diagnostic::{About, Remedy};
 use engine::kafka::version::VersionSet;
-use engine::report::{
-    Answer, Cluster, Fate, FoundingCheck, Reason, Status, forecast, marked_reason, supply, waits_for_fix,
-};
+use engine::report::{Answer, Cluster, Fate, FoundingCheck, Reason, Status};
 use engine::rules::join_names;
 use reading::hash::HashSet;
 use reading::jinja;
@@ -90,17 +88,16 @@ fn size(standing: &Standing<'_>) -> String {
 fn tolerance<'s>(standing: &Standing<'s>) -> &'s [String] {
     let works = matches!(standing.fate(), Some(Fate::Forms | Fate::NeedsImage))
         || standing.grade != Grade::Error && standing.obstacles().is_empty();
-    forecast(standing.cluster).filter(|_| works).map_or(&[], |forecast| &forecast.tolerance)
+    standing.cluster.tolerance.as_ref().filter(|_| works).map_or(&[], |tolerance| &tolerance.sentences)
 }
 
 /// `3.3 and later, because KAFKA_VERSION has no value`
 fn release(standing: &Standing<'_>) -> String {
-    if let Some(forecast) = forecast(standing.cluster).filter(|forecast| forecast.are_all_newer) {
+    if let Some(forecast) = standing.forecast().filter(|forecast| forecast.are_all_newer) {
         return all_of(&forecast.newer_releases);
     }
     let releases = releases(standing.cluster).describe();
-    let in_tags =
-        standing.faults.iter().filter(|fault| layout::remedy(fault.first) == Some(Remedy::ImageTag));
+    let in_tags = standing.faults.iter().filter(|fault| fault.first.remedy == Some(Remedy::ImageTag));
     let variables = distinct(in_tags.filter_map(|fault| fault.first.keys.first()));
     if releases.is_empty() || variables.is_empty() {
         return releases;
@@ -112,7 +109,7 @@ fn release(standing: &Standing<'_>) -> String {
 /// Kafka 4 has no ZooKeeper mode, so it is only named if nothing else is possible.
 fn releases(cluster: &Cluster) -> VersionSet {
     let all = cluster.versions();
-    if forecast(cluster).is_none_or(|forecast| !forecast.uses_zookeeper) {
+    if cluster.forecast.as_ref().is_none_or(|forecast| !forecast.uses_zookeeper) {
         return all;
     }
     Some(all.and(VersionSet::before((4, 0, 0)))).filter(|older| !older.is_empty()).unwrap_or(all)
@@ -121,8 +118,8 @@ fn releases(cluster: &Cluster) -> VersionSet {
 impl Writer<'_, '_> {
     fn find_lacks(&mut self) {
         for answer in self.standing.checks().filter(|answer| answer.status == Status::Unknown) {
-            let only_waits = waits_for_fix(answer) && self.standing.grade < Grade::Unknown;
-            let Some((place, supply)) = answer.span.zip(supply(answer)).filter(|_| !only_waits) else {
+            let only_waits = answer.waits_for_fix && self.standing.grade < Grade::Unknown;
+            let Some((place, supply)) = answer.span.zip(answer.supply).filter(|_| !only_waits) else {
                 continue;
             };
             // Only running nodes have the answer, and these do not run yet.
@@ -132,7 +129,7 @@ impl Writer<'_, '_> {
                 continue;
             }
             let gap =
-                self.gaps.behind(self.standing.at, self.problems.names, marked_reason(answer), place, supply);
+                self.gaps.behind(self.standing.at, self.problems.names, &answer.marked_reason, place, supply);
             self.lacks.push((answer.check, gap));
         }
     }
@@ -162,7 +159,7 @@ impl Writer<'_, '_> {
     }
 
     fn check(&mut self, answer: &Answer) -> Row {
-        let (grade, reason) = (self.standing.grade_of(answer), self.problems.short(marked_reason(answer)));
+        let (grade, reason) = (self.standing.grade_of(answer), self.problems.short(&answer.marked_reason));
         let row = match answer.status {
             Status::Holds => Row::new(grade, reason + &self.hint_about(answer.check).unwrap_or_default()),
             Status::Broken => self.broken(answer, grade, &reason),
@@ -189,9 +186,8 @@ impl Writer<'_, '_> {
     /// A reader who has set two limits that differ expects to hear of it.
     fn hint_about(&self, check: FoundingCheck) -> Option<String> {
         let mut rules = self.standing.faults.iter().map(|fault| fault.first.code);
-        let rule = rules.find(|rule| {
-            check == FoundingCheck::MessageSizes && layout::is_about(*rule, layout::About::MessageSize)
-        })?;
+        let rule =
+            rules.find(|rule| check == FoundingCheck::MessageSizes && rule.is_about(About::MessageSize))?;
         Some(format!("; see also the hint {}", rule.id()))
     }
 
@@ -274,7 +270,7 @@ impl Writer<'_, '_> {
     /// Gives an unknown verdict its cause. A file outside the cluster has a row of its own.
     fn say_why_unknown(&mut self, verdict: &mut Verdict) {
         let Standing { at, cluster, .. } = *self.standing;
-        let Some(forecast) = forecast(cluster).filter(|_| !verdict.lead.is_empty()) else { return };
+        let Some(forecast) = cluster.forecast.as_ref().filter(|_| !verdict.lead.is_empty()) else { return };
         let mut of_quorum = self
             .lacks
             .iter()

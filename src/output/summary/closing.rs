@@ -10,7 +10,7 @@ use crate::output::screen::Screen;
 use crate::output::steps::how_to_accept;
 use crate::output::{BOLD, Options, count};
 use engine::diagnostic::{Code, Diagnostic, Effect, Safety, Severity};
-use engine::report::{Report, forecast};
+use engine::report::Report;
 
 const ADD_NODES: &str = "To check a cluster, pass the folder that contains its configuration. Add --show-files to see which files were read.";
 
@@ -145,7 +145,7 @@ fn fixes(run: Run, safety: Safety, shown: &[&Fault<'_>]) -> Option<String> {
 
 /// The clusters come worst first.
 fn rule_behind_verdict(summary: &Summary<'_>, report: &Report) -> Option<Code> {
-    forecast(report.clusters.get(summary.clusters.first()?.at)?)?.cause
+    report.clusters.get(summary.clusters.first()?.at)?.forecast.as_ref()?.cause
 }
 
 /// Names the `cause` of the verdict if that was printed, and otherwise the worst finding.

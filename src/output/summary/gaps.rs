@@ -7,9 +7,9 @@ use crate::names::{Names, own_name};
 use crate::output::{Views, all_of, list, plain};
 use engine::cluster::ClusterRef;
 use engine::diagnostic::supply::{NodeFiles, Step, Supply, copy_dotenv_example};
-use engine::diagnostic::{Code, Diagnostic, HelpPart, Remedy, Severity, layout};
+use engine::diagnostic::{Code, Diagnostic, HelpPart, Remedy, Severity};
 use engine::mention::{Mention, names_in, renamed};
-use engine::report::{Report, forecast};
+use engine::report::Report;
 use engine::rules::join_names;
 use reading::hash::{HashMap, HashSet};
 use reading::jinja;
@@ -253,10 +253,9 @@ impl<'r> Gaps<'r> {
                 _ => None,
             };
             let gap = known.copied().unwrap_or_else(|| {
-                let (cause, names) =
-                    (layout::marked(finding, &finding.message), members.short_names(finding, report));
+                let (cause, names) = (finding.marked(&finding.message), members.short_names(finding, report));
                 let printed_as = is_printed(finding).then_some(finding.code);
-                let is_about_values = matches!(layout::remedy(finding), Some(Remedy::ForValues(_)));
+                let is_about_values = matches!(finding.remedy, Some(Remedy::ForValues(_)));
                 gaps.add(Gap {
                     printed_as,
                     is_about_values,
@@ -373,7 +372,7 @@ impl<'r> Gaps<'r> {
             self.by_line.entry(self.views.sources.line(label.span)).or_default().push(gap);
         }
         // Such a variable may as well be for another service in the file.
-        if layout::remedy(finding) == Some(Remedy::Variable) {
+        if finding.remedy == Some(Remedy::Variable) {
             return;
         }
         for at in clusters {
@@ -384,7 +383,7 @@ impl<'r> Gaps<'r> {
 
     /// The variables that a finding needs values for; empty if it needs something else.
     fn variables_of(&self, finding: &Diagnostic) -> Vec<String> {
-        match layout::remedy(finding) {
+        match finding.remedy {
             Some(Remedy::Variable) => Vec::from_iter(finding.keys.first().cloned()),
             Some(Remedy::ImageVariables) => self.variables_at(finding.primary.span),
             _ => Vec::new(),
@@ -397,24 +396,28 @@ impl<'r> Gaps<'r> {
 }
 
 fn examples_by_line(report: &Report) -> HashMap<(FileId, usize), &str> {
-    let all = report.clusters.iter().filter_map(forecast).flat_map(|forecast| &forecast.set_in_examples);
+    let all = report
+        .clusters
+        .iter()
+        .flat_map(|cluster| &cluster.forecast)
+        .flat_map(|forecast| &forecast.set_in_examples);
     all.map(|(place, file)| (report.sources.line(*place), file.as_str())).collect()
 }
 
 /// Does it report something that kraftlint does not know? A file that is missing for certain is a fault.
 fn is_gap(finding: &Diagnostic) -> bool {
-    let is_missing = finding.code == Code::KL009 || layout::remedy(finding) == Some(Remedy::Variable);
+    let is_missing = finding.code == Code::KL009 || finding.remedy == Some(Remedy::Variable);
     finding.code == Code::KL903 || is_missing && finding.severity == Severity::Info
 }
 
 fn advice(gap: &Diagnostic) -> Advice {
-    match (layout::remedy(gap), layout::advice(gap).as_slice()) {
+    match (gap.remedy, gap.advice().as_slice()) {
         (Some(Remedy::Advice(supply) | Remedy::ForValues(supply)), _) => Advice::Supply(supply),
         // It first says what fails without the file, which may well be there on the user's machine.
         (_, [_, steps @ ..]) if gap.code == Code::KL009 && !steps.is_empty() => {
             Advice::Own(HelpPart::join(steps))
         }
-        _ => Advice::Own(layout::marked(gap, &gap.help).to_owned()),
+        _ => Advice::Own(gap.marked(&gap.help).to_owned()),
     }
 }
 

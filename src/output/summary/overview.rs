@@ -11,7 +11,7 @@ use crate::names::ClusterNames;
 use crate::output::full::sections::{Fault, Section, by_cluster, sections};
 use crate::output::{count, list, plain};
 use engine::diagnostic::Severity;
-use engine::report::{Fate, Report, Status, forecast, waits_for_fix};
+use engine::report::{Fate, Report, Status};
 use reading::sort::{Order as _, distinct};
 
 /// At a glance, further clusters are only counted, and so are further gaps that belong to none of those shown.
@@ -100,8 +100,8 @@ impl<'r> Summary<'r> {
 }
 
 fn is_partly_checked(standing: &Standing<'_>) -> bool {
-    forecast(standing.cluster).is_some_and(|own| own.fate == Fate::Unknown || !own.unchecked.is_empty())
-        || standing.checks().any(|answer| answer.status == Status::Unknown && !waits_for_fix(answer))
+    standing.forecast().is_some_and(|own| own.fate == Fate::Unknown || !own.unchecked.is_empty())
+        || standing.checks().any(|answer| answer.status == Status::Unknown && !answer.waits_for_fix)
 }
 
 /// One row for clusters with the same mark.

@@ -4,9 +4,9 @@ use super::standing::Standing;
 use super::{Depth, Grade, Reader, Row};
 use crate::names::Names;
 use crate::output::{Views, all_of, count, plain};
-use engine::diagnostic::{Code, Diagnostic, Effect, ProgramOption, Severity, layout};
+use engine::diagnostic::{Code, Diagnostic, Effect, ProgramOption, Severity};
 use engine::mention::{Mention, names_in, renamed};
-use engine::report::{Fate, Obstacle, Reason, forecast};
+use engine::report::{Fate, Obstacle, Reason};
 use engine::rules::join_names;
 use reading::hash::HashSet;
 
@@ -45,7 +45,7 @@ impl<'p> Problems<'p> {
             rows.push(Row { rules: vec![finding.code], place: Some(finding.primary.span), ..row });
         }
 
-        let cause = forecast(self.standing.cluster).and_then(|forecast| forecast.cause).filter(|_| is_first);
+        let cause = self.standing.forecast().and_then(|forecast| forecast.cause).filter(|_| is_first);
         let (causes, others): (Vec<_>, Vec<_>) =
             named.into_iter().partition(|(_, one)| Some(one.code) == cause);
         rows.splice(..0, by_name("caused by", &causes));
@@ -85,8 +85,7 @@ impl<'p> Problems<'p> {
 
     /// The sentence and the place of an error of these `rules` that the user hides.
     pub(super) fn quote(&self, rules: &[Code], views: &Views<'_>) -> Option<String> {
-        let error =
-            forecast(self.standing.cluster)?.errors.iter().find(|error| rules.contains(&error.code))?;
+        let error = self.standing.forecast()?.errors.iter().find(|error| rules.contains(&error.code))?;
         let (message, place) = error.read(views.sources, &views.secrets)?;
         Some(format!("{} ({}); {IS_HIDDEN}", self.short(message), views.line(place)))
     }
@@ -106,7 +105,7 @@ impl<'p> Problems<'p> {
 
     /// The sentence of the finding that has decided the verdict, unless a row has it.
     pub(super) fn cause(&mut self) -> Option<String> {
-        let code = forecast(self.standing.cluster)?.cause.filter(|_| self.reader.depth == Depth::Glance)?;
+        let code = self.standing.forecast()?.cause.filter(|_| self.reader.depth == Depth::Glance)?;
         let finding = self.standing.problems().find(|fault| fault.first.code == code)?.first;
         let message = self.message(finding);
         let reason = if self.reader.has_read(finding) { first_clause(&message) } else { &message };
@@ -115,7 +114,7 @@ impl<'p> Problems<'p> {
 
     /// Why the cluster may not be usable, if only a hint says so. The reader does not see that hint.
     pub(super) fn risk_in_hint(&self) -> Option<String> {
-        let forecast = forecast(self.standing.cluster)?;
+        let forecast = self.standing.forecast()?;
         let (Fate::MayBeUnusable, Some(Reason::Brief(what))) = (forecast.fate, &forecast.reason) else {
             return None;
         };
@@ -132,7 +131,7 @@ impl<'p> Problems<'p> {
     /// `Kafka rejects messages above 2 MiB (KL401)`, if no finding is worse than that one.
     pub(super) fn size_limit_if_worst(&self) -> Option<String> {
         self.standing.problems().find(|fault| fault.first.code == Code::KL401)?;
-        let fault = forecast(self.standing.cluster)?.size_fault.as_ref()?;
+        let fault = self.standing.forecast()?.size_fault.as_ref()?;
         (!self.has_worse_than(Code::KL401)).then(|| format!("{fault} (KL401)"))
     }
 
@@ -143,7 +142,7 @@ impl<'p> Problems<'p> {
             return message;
         }
 
-        let mut named = HashSet::from_iter(names_in(layout::marked(finding, &finding.message)));
+        let mut named = HashSet::from_iter(names_in(finding.marked(&finding.message)));
         named.extend(finding.nodes.first().map(String::as_str));
         let faults =
             Vec::from_iter(self.standing.problems().filter(|fault| fault.first.code == finding.code));
@@ -167,7 +166,7 @@ impl<'p> Problems<'p> {
 
     /// What fails, if the cluster only has too few brokers and the reader has read which settings ask for more.
     pub(super) fn lack_of_brokers(&mut self) -> Option<String> {
-        let forecast = forecast(self.standing.cluster).filter(|_| self.reader.depth == Depth::Glance)?;
+        let forecast = self.standing.forecast().filter(|_| self.reader.depth == Depth::Glance)?;
         let (Fate::Unusable, Some(Code::KL310), Some(Reason::Brief(what))) =
             (forecast.fate, forecast.cause, &forecast.reason)
         else {
@@ -178,12 +177,12 @@ impl<'p> Problems<'p> {
     }
 
     pub(super) fn message(&self, finding: &Diagnostic) -> String {
-        let message = self.short(layout::marked(finding, &finding.message));
+        let message = self.short(finding.marked(&finding.message));
         if self.reader.has_read(finding) && finding.severity > Severity::Info {
             return message;
         }
         if finding.severity == Severity::Info {
-            let is_test_data = layout::options(finding).any(|option| option == ProgramOption::Folder);
+            let is_test_data = finding.needed_options().any(|option| option == ProgramOption::Folder);
             let why =
                 if is_test_data { ", because the file is test data" } else { "; add --hints for details" };
             return format!("{message}. This is only a hint{why}");
@@ -207,10 +206,7 @@ impl<'p> Problems<'p> {
 
 /// The first node of a finding, if its message is about that node and not about a client.
 fn own_node(finding: &Diagnostic) -> Option<&String> {
-    finding
-        .nodes
-        .first()
-        .filter(|node| names_in(layout::marked(finding, &finding.message)).any(|name| name == *node))
+    finding.nodes.first().filter(|node| names_in(finding.marked(&finding.message)).any(|name| name == *node))
 }
 
 /// `message` without the details and advice that follow a colon or a semicolon, also in brackets.

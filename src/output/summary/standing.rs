@@ -3,8 +3,8 @@
 use super::Grade;
 use crate::output::full::sections::Fault;
 use engine::cluster::ClusterRef;
-use engine::diagnostic::{Code, Diagnostic, Severity, layout};
-use engine::report::{Answer, Cluster, ClusterVerdict, Fate, FoundingCheck, Obstacle, Status, forecast};
+use engine::diagnostic::{Code, Diagnostic, Severity};
+use engine::report::{Answer, Cluster, ClusterVerdict, Fate, Forecast, FoundingCheck, Obstacle, Status};
 
 pub(super) struct Standing<'s> {
     pub(super) at: ClusterRef,
@@ -33,15 +33,19 @@ impl<'s> Standing<'s> {
     }
 
     pub(super) fn verdict(&self) -> ClusterVerdict {
-        self.cluster.formation.as_ref().map_or(ClusterVerdict::Unknown, ClusterVerdict::of)
+        self.cluster.formation.as_ref().map_or(ClusterVerdict::Unknown, |formation| formation.verdict)
+    }
+
+    pub(super) fn forecast(&self) -> Option<&'s Forecast> {
+        self.cluster.forecast.as_ref()
     }
 
     pub(super) fn fate(&self) -> Option<Fate> {
-        forecast(self.cluster).map(|forecast| forecast.fate)
+        self.forecast().map(|forecast| forecast.fate)
     }
 
     pub(super) fn is_test_data(&self) -> bool {
-        forecast(self.cluster).is_some_and(|forecast| forecast.is_test_data)
+        self.cluster.is_test_data
     }
 
     fn grade_of_verdict(&self) -> Grade {
@@ -72,7 +76,7 @@ impl<'s> Standing<'s> {
 
     /// Its answers. With ZooKeeper there is no quorum, so nothing about one can be missing.
     pub(super) fn checks(&self) -> impl Iterator<Item = &'s Answer> + use<'s> {
-        let has_quorum = forecast(self.cluster).is_none_or(|forecast| !forecast.uses_zookeeper);
+        let has_quorum = self.forecast().is_none_or(|forecast| !forecast.uses_zookeeper);
         self.cluster.answers.iter().filter(move |answer| {
             let is_for_brokers = matches!(answer.check, FoundingCheck::NodeIds | FoundingCheck::MessageSizes);
             has_quorum || is_for_brokers || answer.status != Status::Unknown
@@ -109,7 +113,7 @@ impl<'s> Standing<'s> {
             |code| self.checks().any(|other| other.status == Status::Broken && other.rules.contains(&code));
 
         let leaders = self.problems().map(|fault| fault.first);
-        let mut causes = leaders.filter(|leader| layout::with_notes(leader).any(is_own)).peekable();
+        let mut causes = leaders.filter(|leader| leader.with_notes().any(is_own)).peekable();
         answer.status == Status::Broken
             && answer.check != FoundingCheck::NodeIds
             && causes.peek().is_some()
@@ -119,12 +123,12 @@ impl<'s> Standing<'s> {
     /// Do all findings of this rule follow from a slip that another rule reports?
     pub(super) fn is_only_a_note(&self, rule: Code) -> bool {
         self.problems().all(|fault| fault.first.code != rule)
-            && self.problems().flat_map(|fault| layout::with_notes(fault.first)).any(|one| one.code == rule)
+            && self.problems().flat_map(|fault| fault.first.with_notes()).any(|one| one.code == rule)
     }
 
     /// The worst finding of one of these rules, which may be the note of another. `None` if the user hides them.
     pub(super) fn finding_of(&self, rules: &[Code]) -> Option<&'s Diagnostic> {
-        let mut all = self.faults.iter().flat_map(|fault| layout::with_notes(fault.first));
+        let mut all = self.faults.iter().flat_map(|fault| fault.first.with_notes());
         all.find(|finding| rules.contains(&finding.code))
     }
 }

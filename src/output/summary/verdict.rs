@@ -6,8 +6,7 @@ use super::totals::Counts;
 use super::{Depth, Grade, Row};
 use crate::output::{Views, all_of, plain};
 use engine::diagnostic::Code;
-use engine::mention::unmarked;
-use engine::report::{CANNOT_TELL, Fate, Forecast, Reason, Status, forecast};
+use engine::report::{CANNOT_TELL, Fate, Forecast, Reason, Status};
 
 /// More do not fit into one sentence, so each gets a row.
 const MOST_CONDITIONS: usize = 2;
@@ -74,17 +73,8 @@ impl Verdict {
 /// The rules that it names count as said.
 pub(super) fn of(problems: &mut Problems<'_>, views: &Views<'_>) -> Verdict {
     let (mut verdict, standing) = (Verdict::default(), problems.standing);
-    let Some(formation) = &standing.cluster.formation else {
+    let Some(forecast) = &standing.cluster.forecast else {
         verdict.add_either("has no verdict", "have no verdict");
-        return verdict;
-    };
-
-    // Another program may have built the cluster, or replaced its sentence.
-    let Some(forecast) =
-        forecast(standing.cluster).filter(|own| unmarked(&own.sentence()) == formation.summary)
-    else {
-        verdict.add_either("has this verdict: ", "have this verdict: ");
-        verdict.add(&plain(formation.summary.trim_end_matches('.')));
         return verdict;
     };
 
@@ -98,14 +88,14 @@ pub(super) fn of(problems: &mut Problems<'_>, views: &Views<'_>) -> Verdict {
 
 /// The conditions that the verdict only counts.
 pub(super) fn assumptions(standing: &Standing<'_>) -> Vec<Row> {
-    let counted = forecast(standing.cluster).filter(|forecast| forecast.conditions.len() > MOST_CONDITIONS);
+    let counted = standing.forecast().filter(|forecast| forecast.conditions.len() > MOST_CONDITIONS);
     let conditions = counted.iter().flat_map(|forecast| &forecast.conditions);
     conditions.map(|condition| Row::new(Grade::Skipped, format!("assumed: {condition}"))).collect()
 }
 
 /// A row for each of its releases that is newer than the catalog.
 pub(super) fn notes_on_releases(standing: &Standing<'_>) -> Vec<Row> {
-    let newer = forecast(standing.cluster).into_iter().flat_map(|forecast| &forecast.newer_releases);
+    let newer = standing.cluster.forecast.iter().flat_map(|forecast| &forecast.newer_releases);
     newer.map(|release| Row::new(Grade::Skipped, format!("note: {}", release.note()))).collect()
 }
 

@@ -5,7 +5,7 @@ use std::fs;
 use engine::diagnostic::code::META;
 use engine::rules::log::faults_in;
 use kraftlint::for_tests;
-use kraftlint::output::{Options};
+use kraftlint::output::Options;
 use libtest_mimic::Trial;
 
 use crate::harness::support::folders::empty;

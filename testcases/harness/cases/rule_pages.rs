@@ -5,7 +5,7 @@ use std::fs;
 use std::sync::Arc;
 
 use engine::diagnostic::code::META;
-use engine::diagnostic::{Safety, Severity, themes};
+use engine::diagnostic::{Safety, Severity};
 use kraftlint::output::Format;
 use libtest_mimic::Trial;
 use serde_yaml::Value;
@@ -239,7 +239,7 @@ fn tables(complaints: &mut Complaints) {
     let mut out = String::new();
     let mut last = "";
     for m in META {
-        let theme = themes::theme(m.code);
+        let theme = m.code.theme();
         if theme != last {
             out.push_str(&format!(
                 "\n## {theme}\n\n| Code | Name | Severity | Effect | Fix | Finds |\n|---|---|---|---|---|---|\n"

@@ -5,7 +5,6 @@
 use std::fmt::Write as _;
 
 use engine::diagnostic::code::META;
-use engine::diagnostic::layout::with_notes;
 use engine::diagnostic::{Diagnostic, Effect, Severity};
 use engine::report::{ClusterVerdict, Formation, FoundingCheck, Report, Status};
 use engine::settings::Settings;
@@ -29,7 +28,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
 fn forms_only_without_faults(subject: &Subject, complaints: &mut Complaints) {
     let report = subject.report();
     for cluster in report.clusters.iter() {
-        if cluster.formation.as_ref().map(ClusterVerdict::of) != Some(ClusterVerdict::Forms) {
+        if cluster.formation.as_ref().map(|formation| formation.verdict) != Some(ClusterVerdict::Forms) {
             continue;
         }
 
@@ -50,7 +49,7 @@ fn forms_only_without_faults(subject: &Subject, complaints: &mut Complaints) {
 
 /// Unless the user hides it.
 fn has_a_finding(subject: &Subject, complaints: &mut Complaints) {
-    let is_bad = |formation: &&Formation| ClusterVerdict::of(formation) <= ClusterVerdict::Unusable;
+    let is_bad = |formation: &&Formation| formation.verdict <= ClusterVerdict::Unusable;
     let formations = subject.report().clusters.iter().filter_map(|cluster| cluster.formation.as_ref());
     if subject.report().suppressed.total() > 0 || !META.iter().all(|meta| subject.settings.wants(meta.code)) {
         return;
@@ -66,7 +65,7 @@ fn has_a_finding(subject: &Subject, complaints: &mut Complaints) {
                     || one.severity == Severity::Error
                         && one.nodes.iter().any(|node| obstacle.nodes.contains(node))
             };
-            found.iter().flat_map(with_notes).any(is_it)
+            found.iter().flat_map(Diagnostic::with_notes).any(is_it)
         });
         complaints.check(is_shown, || format!("no finding is behind {formation:?}"));
     }
@@ -143,7 +142,7 @@ fn each_step(complaints: &mut Complaints) {
         let report = lint(slips);
         complaints.equal(&format!("clusters with {slips:?}"), &1, &report.cluster_count());
         let formation = report.clusters[0].formation.as_ref().unwrap();
-        complaints.equal(&format!("{slips:?}"), verdict, &ClusterVerdict::of(formation).name());
+        complaints.equal(&format!("{slips:?}"), verdict, &formation.verdict.name());
         complaints.has(&formation.summary, &[reason]);
     }
 }

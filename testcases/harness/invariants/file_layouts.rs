@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use engine::cluster::{Model, Node, Platform};
-use engine::diagnostic::{Diagnostic, Severity, layout};
+use engine::diagnostic::{Diagnostic, Severity};
 use engine::report::Report;
 use libtest_mimic::Trial;
 use reading::source::{MemoryFiles, path};
@@ -133,7 +133,7 @@ fn rule(subject: &Subject) -> Option<(&'static str, &'static [&'static str])> {
 }
 
 fn faults<'r>(report: &'r Report, code: &str) -> Vec<&'r Diagnostic> {
-    let all = report.diagnostics.iter().flat_map(layout::with_notes);
+    let all = report.diagnostics.iter().flat_map(Diagnostic::with_notes);
     all.filter(|d| d.code.id() == code && d.severity > Severity::Info).collect()
 }
 

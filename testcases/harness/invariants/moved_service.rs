@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use engine::cluster::{Model, Node, Platform};
-use engine::diagnostic::{Severity, layout};
+use engine::diagnostic::{Diagnostic, Severity};
 use engine::report::Report;
 use libtest_mimic::Trial;
 use reading::source::path;
@@ -74,7 +74,7 @@ fn only_compose_file<'r>(subject: &Subject, report: &'r Report, model: &Model) -
 
 /// The first rule of each fault that is reported.
 fn faults(report: &Report) -> BTreeSet<&'static str> {
-    let all = report.diagnostics.iter().flat_map(layout::with_notes);
+    let all = report.diagnostics.iter().flat_map(Diagnostic::with_notes);
     let codes = BTreeSet::from_iter(all.filter(|one| one.severity > Severity::Info).map(|one| one.code.id()));
     FAULTS
         .iter()

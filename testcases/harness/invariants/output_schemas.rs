@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 use engine::report::Report;
 use jsonschema::Validator;
 use kraftlint::for_tests;
-use kraftlint::output::{Format};
+use kraftlint::output::Format;
 use libtest_mimic::Trial;
 use roxmltree::{Document, Node};
 use serde_json::Value;

@@ -81,12 +81,12 @@ fn formations(report: &Report) -> impl Iterator<Item = &Formation> {
 }
 
 fn leaves_nodes_down(formation: &Formation) -> bool {
-    matches!(ClusterVerdict::of(formation), ClusterVerdict::Fails | ClusterVerdict::Partly)
+    matches!(formation.verdict, ClusterVerdict::Fails | ClusterVerdict::Partly)
 }
 
 fn ends_no_wait(formation: &Formation) -> bool {
     let mut errors = formation.obstacles.iter().filter(|one| one.severity == Severity::Error);
-    match ClusterVerdict::of(formation) {
+    match formation.verdict {
         _ if leaves_nodes_down(formation) => true,
         ClusterVerdict::Unusable if formation.summary.contains("cannot replicate from") => true,
         _ => errors.any(|one| STOP_REPLICATION.contains(&one.code)),

@@ -5,8 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use engine::diagnostic::layout::with_notes;
-use engine::report::{ClusterVerdict, Report};
+use engine::diagnostic::Diagnostic;
+use engine::report::Report;
 use libtest_mimic::Trial;
 use reading::source::{MemoryFiles, path};
 use serde::Deserialize as _;
@@ -38,12 +38,12 @@ fn check(subject: &Subject, c: &mut Complaints) {
 }
 
 fn rules(report: &Report) -> BTreeSet<&str> {
-    report.diagnostics.iter().flat_map(with_notes).map(|finding| finding.rule()).collect()
+    report.diagnostics.iter().flat_map(Diagnostic::with_notes).map(|finding| finding.rule()).collect()
 }
 
 fn verdicts(report: &Report) -> Vec<String> {
     let formations = report.clusters.iter().filter_map(|cluster| cluster.formation.as_ref());
-    let mut all = Vec::from_iter(formations.map(|formation| format!("{:?}", ClusterVerdict::of(formation))));
+    let mut all = Vec::from_iter(formations.map(|formation| format!("{:?}", formation.verdict)));
     all.sort();
     all
 }

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use engine::cluster::{Model, Node, Platform};
-use engine::diagnostic::{Severity, layout};
+use engine::diagnostic::{Diagnostic, Severity};
 use engine::report::Report;
 use libtest_mimic::Trial;
 use reading::source::path;
@@ -108,7 +108,7 @@ fn voters_of_project<'m>(report: &Report, model: &'m Model) -> Option<&'m str> {
 
 /// The errors and warnings in a file, with their fingerprints.
 fn serious(report: &Report, file: &str) -> Vec<String> {
-    let all = report.diagnostics.iter().flat_map(layout::with_notes);
+    let all = report.diagnostics.iter().flat_map(Diagnostic::with_notes);
     let own =
         all.filter(|one| one.severity > Severity::Info && report.sources.name(one.primary.span.file) == file);
     let described =

@@ -3,7 +3,6 @@
 use crate::base::diagnostic::Code;
 use crate::base::diagnostic::supply::Supply;
 pub use crate::base::diagnostic::traits::FoundingCheck;
-use crate::base::forecast::Forecast;
 use model::mention::unmarked;
 use reading::source::Span;
 
@@ -53,17 +52,17 @@ pub struct Answer {
     /// What was compared, what is wrong, why it does not apply, or what is missing.
     pub reason: String,
     /// How to supply what is missing.
-    pub help: Option<&'static str>,
+    pub help: Option<String>,
     /// The place of the fault, or of what is missing. Otherwise a saved file, if the answer rests on those.
     pub span: Option<Span>,
     /// The rules that report the fault. If it is unknown: those whose findings may be the cause.
     pub rules: Vec<Code>,
-    pub(crate) marked_reason: String,
-    pub(crate) supply: Option<Supply>,
-    pub(crate) waits_for_fix: bool,
-    /// Only the first answer has it. Other programs can build a `Cluster`, a `Formation` and a `Tolerance`, so
-    /// these cannot gain a field.
-    pub(crate) of_cluster: Option<Box<Forecast>>,
+    /// The `reason` with its mentions of nodes, which an output may shorten.
+    pub marked_reason: String,
+    /// The steps that `help` describes.
+    pub supply: Option<Supply>,
+    /// Whether the result is unknown although nothing is missing. The values then do not fit, and another finding usually says why.
+    pub waits_for_fix: bool,
 }
 
 impl Answer {
@@ -79,23 +78,6 @@ impl Answer {
             marked_reason,
             supply: None,
             waits_for_fix: false,
-            of_cluster: None,
         }
     }
-}
-
-/// The reason of `answer` with its mentions, unless a program has replaced it.
-pub fn marked_reason(answer: &Answer) -> &str {
-    if unmarked(&answer.marked_reason) == answer.reason { &answer.marked_reason } else { &answer.reason }
-}
-
-/// What the help of `answer` was made of. A help that a program has replaced is a step of its own.
-pub fn supply(answer: &Answer) -> Option<Supply> {
-    let help = answer.help?;
-    Some(answer.supply.filter(|supply| supply.text() == help).unwrap_or(help.into()))
-}
-
-/// Is it unknown although nothing is missing? Then the values do not fit, and another finding usually says why.
-pub fn waits_for_fix(answer: &Answer) -> bool {
-    answer.waits_for_fix
 }

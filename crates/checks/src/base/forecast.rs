@@ -1,6 +1,5 @@
 //! The verdict on a cluster with its reason and its conditions. The summary and [`super::verdict::Formation`] are made from it.
 
-use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::base::diagnostic::supply::Supply;
@@ -42,22 +41,8 @@ pub struct Forecast {
     pub are_all_newer: bool,
     /// The operator that manages its quorum.
     pub operator: Option<&'static str>,
-    /// Its name is the one that the user gave it.
-    pub is_named: bool,
-    /// All its nodes are in test data, so nobody deploys it.
-    pub is_test_data: bool,
-    /// What its stage is made of, if its nodes are started in several ways.
-    pub stage: Option<String>,
-    /// The Ansible inventory that lists its hosts.
-    pub inventory: Option<Span>,
-    /// Where each node is defined.
-    pub places: Vec<Span>,
     /// The places of variables that have no value because `.env` is missing, each with the example file that sets it.
     pub set_in_examples: Vec<(Span, String)>,
-    /// What still works if nodes fail, in sentences. Only for `show`.
-    pub tolerance: Vec<String>,
-    /// From what and where each node gets its cluster id, by the node's name. Only for `show`.
-    pub id_origins: BTreeMap<String, (&'static str, Span)>,
 }
 
 /// What a finding says. It is only searched for secrets if somebody reads it, which is rare.
@@ -231,11 +216,8 @@ impl Forecast {
         if let Some(Reason::Gap { place, .. }) = &mut self.reason {
             *place = new(*place);
         }
-        let unchecked = self.unchecked.iter_mut().map(|(_, place)| place);
-        self.places
-            .iter_mut()
-            .chain(unchecked)
-            .chain(&mut self.inventory)
-            .for_each(|place| *place = new(*place));
+        for (_, place) in &mut self.unchecked {
+            *place = new(*place);
+        }
     }
 }

@@ -15,11 +15,8 @@ pub fn refusal(node: &Node, refusing: VersionSet, by: RefusedBy, finding: Diagno
         return None;
     }
     let severity = if node.versions.within(refused_in) { Severity::Error } else { Severity::Warning };
-    Some(
-        Diagnostic { refused_in, severity, ..finding }
-            .node(&node.name)
-            .effect(Effect::RefusesStart, Some(by)),
-    )
+    let (effect, refused_by) = (Effect::RefusesStart, Some(by));
+    Some(Diagnostic { refused_in, severity, effect, refused_by, ..finding }.node(&node.name))
 }
 
 /// A `&Diagnostic`, or only the [`Code`] of its rule.

@@ -4,7 +4,6 @@
 
 use std::sync::Arc;
 
-use crate::base::diagnostic::layout::with_notes;
 use crate::base::diagnostic::{Diagnostic, Fingerprints, order};
 pub use crate::base::settings::{Extended, Folder, Surroundings};
 use crate::base::settings::{Settings, SettingsFile};
@@ -147,7 +146,7 @@ impl<'r> Owners<'r> {
         for finding in findings {
             for folder in path::upwards(&self.settings(finding).path_base.folder) {
                 for (baseline, base, fingerprints) in by_folder.get_mut(folder).into_iter().flatten() {
-                    for mut one in with_notes(finding).cloned() {
+                    for mut one in finding.with_notes().cloned() {
                         fingerprints.number(&mut one, self.sources, base);
                         if one.severity >= finding.severity && baseline.has(&one) {
                             known.push(finding.fingerprint);

@@ -1,6 +1,6 @@
 //! The result of a run as plain data, which is all that the output formats use.
 
-pub use crate::base::answer::{Answer, FoundingCheck, Status, marked_reason, supply, waits_for_fix};
+pub use crate::base::answer::{Answer, FoundingCheck, Status};
 use crate::base::diagnostic::deletion::EARLIER;
 use crate::base::diagnostic::{Code, Diagnostic, Severity};
 pub use crate::base::forecast::{CANNOT_TELL, Fate, Forecast, Reason};
@@ -91,12 +91,22 @@ impl Suppressed {
 pub struct Cluster {
     /// Unique in the report.
     pub name: String,
+    /// Whether the user has chosen the name.
+    pub is_named: bool,
+    /// What its stage is made of, if its nodes are started in several ways.
+    pub stage: Option<String>,
+    /// The Ansible inventory that lists its hosts.
+    pub inventory: Option<Span>,
+    /// Whether all its nodes are in test data, so that nobody deploys it.
+    pub is_test_data: bool,
     /// Does every voter have a node?
     pub complete: bool,
     /// Why these nodes are one cluster.
     pub evidence: Vec<String>,
     /// Its nodes, by name.
     pub nodes: Vec<Node>,
+    /// Where each node is defined.
+    pub node_places: Vec<Span>,
     /// Its clients, by name.
     pub clients: Vec<Client>,
     /// The scripts and containers that run a tool against it. Only for `show`.
@@ -105,6 +115,8 @@ pub struct Cluster {
     pub answers: Vec<Answer>,
     /// Whether it forms; `None` if it has no nodes.
     pub formation: Option<Formation>,
+    /// The details behind `formation`, for the summary; `None` if it has no nodes.
+    pub forecast: Option<Forecast>,
     /// How many nodes may fail once it has formed; `None` if not all of them are known. Only for `show`.
     pub tolerance: Option<Tolerance>,
     /// Why the deployments of its nodes and clients may differ from the files, in the order of their places. Only for `show`.
@@ -119,13 +131,29 @@ impl Cluster {
         // An operator's voters are known, although no node lists them.
         let hides_voters =
             self.nodes.iter().all(|node| node.voters.is_none()) && self.answers.iter().any(is_open);
-        may_lack_nodes(self) && !hides_voters
+        self.may_lack_nodes() && !hides_voters
     }
-}
 
-/// Is a voter missing, or do the files leave that open?
-pub fn may_lack_nodes(cluster: &Cluster) -> bool {
-    !cluster.complete && !cluster.nodes.iter().all(|node| node.roles.as_ref().is_some_and(Vec::is_empty))
+    /// Is a voter missing, or do the files leave that open?
+    pub fn may_lack_nodes(&self) -> bool {
+        !self.complete && !self.nodes.iter().all(|node| node.roles.as_ref().is_some_and(Vec::is_empty))
+    }
+
+    /// Every release that one of its nodes may run.
+    pub fn versions(&self) -> VersionSet {
+        self.nodes.iter().fold(VersionSet::NONE, |all, n| all.or(n.versions))
+    }
+
+    /// Gives a `new` place to the spans that the cluster's summary shows.
+    pub fn move_places(&mut self, new: &dyn Fn(Span) -> Span) {
+        let of_answers = self.answers.iter_mut().flat_map(|answer| &mut answer.span);
+        for span in of_answers.chain(&mut self.node_places).chain(&mut self.inventory) {
+            *span = new(*span);
+        }
+        if let Some(forecast) = &mut self.forecast {
+            forecast.move_places(new);
+        }
+    }
 }
 
 /// A script or a container that runs tools, such as `kafka-topics`.
@@ -152,21 +180,8 @@ pub struct Tolerance {
     pub brokers: usize,
     /// For each use, as long as no more brokers fail, it works.
     pub brokers_may_fail: Vec<MayFail>,
-}
-
-/// What its formation was made from. A cluster that another program has built has none.
-pub fn forecast(cluster: &Cluster) -> Option<&Forecast> {
-    cluster.answers.first()?.of_cluster.as_deref()
-}
-
-/// Gives all that the answers and the forecast of `cluster` point to a `new` place.
-pub fn move_places(cluster: &mut Cluster, new: &dyn Fn(Span) -> Span) {
-    for answer in &mut cluster.answers {
-        answer.span = answer.span.map(new);
-        if let Some(forecast) = &mut answer.of_cluster {
-            forecast.move_places(new);
-        }
-    }
+    /// What still works if nodes fail, in sentences with mentions of nodes.
+    pub sentences: Vec<String>,
 }
 
 /// What works as long as no more than this number of brokers fail.
@@ -176,13 +191,6 @@ pub struct MayFail {
     pub what: String,
     /// The number of brokers.
     pub number: usize,
-}
-
-impl Cluster {
-    /// Every release that one of its nodes may run.
-    pub fn versions(&self) -> VersionSet {
-        self.nodes.iter().fold(VersionSet::NONE, |all, n| all.or(n.versions))
-    }
 }
 
 /// What a release does with a node's configuration.
@@ -231,6 +239,8 @@ pub struct Node {
     pub files: Vec<String>,
     /// Its cluster id, if a file contains it.
     pub cluster_id: Option<String>,
+    /// What supplies the cluster id, and where. Only for `show`.
+    pub cluster_id_origin: Option<(&'static str, Span)>,
     /// `listeners`.
     pub listeners: Option<Vec<String>>,
     /// `controller.quorum.voters`.

@@ -40,24 +40,14 @@ impl ClusterVerdict {
             ClusterVerdict::Unusable | ClusterVerdict::Forms => Forms::Yes,
         }
     }
-
-    /// The verdict that `formation` was made from. Of two verdicts with the same [`Forms`], only one has obstacles.
-    pub fn of(formation: &Formation) -> ClusterVerdict {
-        match (formation.forms, formation.obstacles.is_empty()) {
-            (Forms::No, _) => ClusterVerdict::Fails,
-            (Forms::NotFully, _) => ClusterVerdict::Partly,
-            (Forms::Yes, false) => ClusterVerdict::Unusable,
-            (Forms::Yes, true) => ClusterVerdict::Forms,
-            (Forms::Unknown, false) => ClusterVerdict::AtRisk,
-            (Forms::Unknown, true) => ClusterVerdict::Unknown,
-        }
-    }
 }
 
 /// Whether the nodes of a cluster start and find each other, and what keeps them from it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Formation {
-    /// The answer.
+    /// The verdict.
+    pub verdict: ClusterVerdict,
+    /// The verdict in fewer categories.
     pub forms: Forms,
     /// The same in one sentence, with the reason.
     pub summary: String,

@@ -23,7 +23,7 @@ pub(crate) mod syntax;
 
 // Other packages know the entry points of all three layers under this path.
 pub use crate::base::context::health::Health;
-pub use crate::base::context::revision::{Revision, needs_plain_start};
+pub use crate::base::context::revision::Revision;
 pub use crate::base::english::join_names;
 pub use crate::base::former::refusal;
 pub use crate::run::examine::{check, examine, examine_since, survey};

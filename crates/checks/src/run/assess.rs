@@ -84,7 +84,7 @@ pub(super) fn assess(
     before: Option<&Revision>,
 ) -> Assessed {
     refusal::settle(found, cx.model);
-    found.retain(|finding| !finding.quiet);
+    found.retain(|finding| !finding.assessment.quiet);
     if let Some(before) = before {
         kept_volumes::forget_owners(found, before, cx.model);
     }

@@ -42,7 +42,7 @@ pub(super) fn add_refusals(found: &mut Sink, loaded: &mut Loaded, settings: &Set
     let known = HashSet::from_iter(found.iter().map(|finding| (finding.code, finding.primary.span)));
     let is_new_refusal = |finding: &Finding| {
         finding.is_error()
-            && finding.effect == Effect::RefusesStart
+            && finding.impact.effect == Effect::RefusesStart
             && !known.contains(&(finding.code, finding.primary.span))
     };
 
@@ -67,7 +67,7 @@ fn set_vendors(model: &mut Model, nodes: &[(NodeRef, &str)], is_vendors: bool) {
 }
 
 fn as_guess(mut finding: Finding, condition: &str) -> Finding {
-    (finding.is_guessed, finding.refused_in) = (true, VersionSet::NONE);
+    (finding.assessment.is_guessed, finding.impact.refused_in) = (true, VersionSet::NONE);
     finding.fixes.clear();
     finding.lower(
         Severity::Info,

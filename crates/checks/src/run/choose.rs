@@ -12,7 +12,6 @@ use super::variants::other_clusters::edited::{asks_for_edit, edited_files};
 use super::{ignored, suppression};
 use crate::base::context::Context;
 use crate::base::context::revision::Revision;
-use crate::base::diagnostic::layout::{is_worsened, with_notes};
 use crate::base::diagnostic::{self, Code, Diagnostic, Severity};
 use crate::base::finding::{Finding, Sink};
 use crate::base::nested::{self, Owners};
@@ -73,10 +72,10 @@ pub(super) fn choose(
         suppressions.cover(&one.diagnostic, cx.model, cx.sources) || new_lines.cover(&one.diagnostic)
     });
     let accepted = Accepted::new(suppressed.iter().map(|one| &one.diagnostic));
-    let worsened = suppressed.iter().map(|one| &one.diagnostic).filter(|one| is_worsened(one));
+    let worsened = suppressed.iter().map(|one| &one.diagnostic).filter(|one| one.has_become_worse());
     let accepted_by_change = Accepted::new(worsened);
     suppressed.extend(shown.extract_if(.., |one| {
-        let accepted = if is_worsened(&one.diagnostic) { &accepted_by_change } else { &accepted };
+        let accepted = if one.diagnostic.has_become_worse() { &accepted_by_change } else { &accepted };
         accepted.has_slip_of(&one.diagnostic)
     }));
 
@@ -92,7 +91,11 @@ pub(super) fn choose(
     }
 
     let (shown, suppressed) = (finished(&cx, shown), finished(&cx, suppressed));
-    for heard in shown.iter().filter(|d| d.severity > Severity::Info).chain(&suppressed).flat_map(with_notes)
+    for heard in shown
+        .iter()
+        .filter(|d| d.severity > Severity::Info)
+        .chain(&suppressed)
+        .flat_map(Diagnostic::with_notes)
     {
         switched_off.remove(&heard.code);
     }
@@ -183,7 +186,7 @@ fn finished(cx: &Context<'_>, printed: Vec<Printed<'_>>) -> Vec<Diagnostic> {
     let (mut diagnostics, twins) = repeats::once(printed, cx.model);
     diagnostic::finish(&mut diagnostics, cx.sources, &cx.settings.path_base);
     twins.share_fingerprints(&mut diagnostics);
-    diagnostics.iter_mut().for_each(diagnostic::layout::set_marks_aside);
+    diagnostics.iter_mut().for_each(Diagnostic::set_marks_aside);
     fold(diagnostics)
 }
 

@@ -80,7 +80,7 @@ impl Named {
 
 /// The nodes to change.
 fn culprits(finding: &Diagnostic) -> &[String] {
-    match &finding.help_layout.blamed {
+    match &finding.blamed {
         Some(blamed) => &blamed.nodes,
         None => finding.nodes.get(..1).unwrap_or_default(),
     }
@@ -176,7 +176,7 @@ impl Suppressions {
                         continue;
                     }
                     named.is_used = true;
-                    if comment.is_new || !finding.help_layout.is_worsened {
+                    if comment.is_new || !finding.is_worsened {
                         lines.insert(line);
                     }
                 }
@@ -203,7 +203,7 @@ impl Suppressions {
 
     /// Shows why an older comment for its rule does not hide a finding that the change has made worse.
     pub(crate) fn label_outdated(&self, finding: &mut Diagnostic, sources: &Sources) {
-        if !finding.help_layout.is_worsened {
+        if !finding.is_worsened {
             return;
         }
         let near = finding.labels().filter_map(|(label, _)| self.by_line.get(&line_of(label, sources)));

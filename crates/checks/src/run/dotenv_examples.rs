@@ -222,7 +222,8 @@ impl Lines {
 
         let mut twins: HashMap<_, Twin> = HashMap::default();
         for finding in &found {
-            let file = finding.fingerprint_file.unwrap_or(loaded.sources.origin(finding.primary.span).file);
+            let file =
+                finding.identity.fingerprint_file.unwrap_or(loaded.sources.origin(finding.primary.span).file);
             for line in lines(finding, &loaded.sources) {
                 let twin = Twin {
                     severity: finding.current_severity(),
@@ -253,9 +254,10 @@ impl Twin {
         if !self.is_shown || self.severity == Severity::Info {
             return;
         }
-        finding.hidden_by.clear();
+        finding.assessment.hidden_by.clear();
         if Inferred::of(&loaded.model).dotenv_examples.contains(&finding.primary.span.file) {
-            finding.fingerprint_file = loaded.sources.find(&self.file).or(finding.fingerprint_file);
+            finding.identity.fingerprint_file =
+                loaded.sources.find(&self.file).or(finding.identity.fingerprint_file);
         }
     }
 }

@@ -32,11 +32,11 @@ pub(super) fn mark_faults_among_containers(found: &mut Sink, loaded: &mut Loaded
     let own = without_nodes(&nodes, loaded, |loaded| search::search(&CHECKS, loaded, settings).found);
     // With the files, a comparison may mark another of the values that differ.
     let mut faults = HashSet::default();
-    for finding in own.iter().filter(|finding| !finding.quiet) {
+    for finding in own.iter().filter(|finding| !finding.assessment.quiet) {
         faults.extend(finding.labels().map(|(label, _)| (finding.code, label.span)));
     }
     for finding in found.iter_mut().filter(|finding| !files.contains(&finding.primary.span.file)) {
-        finding.is_among_containers = faults.contains(&fault(finding));
+        finding.assessment.is_among_containers = faults.contains(&fault(finding));
     }
 }
 
@@ -75,7 +75,9 @@ pub(super) fn separate_findings(
     let mut certain = findings_without(&doubts.nodes, loaded, settings, before);
     certain.retain(|finding| !doubts.files.contains(&finding.primary.span.file));
     let with_files: HashSet<Code> = found.iter().filter(|one| one.is_serious()).map(|one| one.code).collect();
-    for finding in certain.iter_mut().filter(|one| one.counts_brokers && !with_files.contains(&one.code)) {
+    for finding in
+        certain.iter_mut().filter(|one| one.assessment.counts_brokers && !with_files.contains(&one.code))
+    {
         doubts.allow_for_cure(finding, loaded);
     }
 
@@ -174,8 +176,8 @@ impl Doubts {
             std::mem::swap(own, &mut finding.primary);
             // Baselines know it by the file and the names of the containers.
             let owner = finding.nodes.first().and_then(|node| loaded.model.node(*node));
-            finding.former_owner = owner.map(|node| (node.name.clone(), earlier_file));
-            finding.fingerprint_file.get_or_insert(earlier_file);
+            finding.identity.former_owner = owner.map(|node| (node.name.clone(), earlier_file));
+            finding.identity.fingerprint_file.get_or_insert(earlier_file);
         }
 
         let name = loaded.sources.name(finding.primary.span.file);
@@ -193,14 +195,14 @@ impl Doubts {
             return Some(());
         }
         finding.advice = vec![advice.into()];
-        (finding.blame, finding.to_change, finding.precaution) = (None, None, None);
+        (finding.assessment.blame, finding.to_change, finding.precaution) = (None, None, None);
         Some(())
     }
 }
 
 /// The place at which a finding is printed.
 fn blamed_place(finding: &Finding) -> Span {
-    let blamed = finding.blame.as_deref().and_then(|blame| blame.labels.first());
+    let blamed = finding.assessment.blame.as_deref().and_then(|blame| blame.labels.first());
     blamed.unwrap_or(&finding.primary).span
 }
 

@@ -22,7 +22,7 @@ pub(super) fn mark_faults_of_parts(found: &mut Sink, loaded: &mut Loaded, settin
 
     // With more nodes, a comparison may mark another of the values that differ.
     let mut faults = HashSet::default();
-    for finding in apart.iter().filter(|finding| !finding.quiet && finding.is_serious()) {
+    for finding in apart.iter().filter(|finding| !finding.assessment.quiet && finding.is_serious()) {
         faults.extend(finding.labels().map(|(label, _)| (finding.code, label.span)));
     }
     let cured = nodes_with_cured_errors(&apart, found);
@@ -30,7 +30,7 @@ pub(super) fn mark_faults_of_parts(found: &mut Sink, loaded: &mut Loaded, settin
     for finding in found.iter_mut() {
         let has_fault = finding.labels().any(|(label, _)| faults.contains(&(finding.code, label.span)));
         let fails_anyway = finding.is_founding() && finding.nodes.iter().any(|node| cured.contains(node));
-        finding.holds_without_join = has_fault || fails_anyway;
+        finding.assessment.holds_without_join = has_fault || fails_anyway;
     }
 }
 
@@ -43,7 +43,10 @@ fn lost_errors(apart: Sink, joined: &[Finding], loaded: &Loaded) -> Sink {
     let cluster_of = model::cluster_of(&loaded.clusters, &loaded.model);
 
     let mut lost = Sink::new();
-    for mut finding in apart.into_iter().filter(|one| one.is_error() && !one.quiet && !one.counts_brokers) {
+    for mut finding in apart
+        .into_iter()
+        .filter(|one| one.is_error() && !one.assessment.quiet && !one.assessment.counts_brokers)
+    {
         let Some(node) = finding.nodes.first().and_then(|at| loaded.model.node(*at)) else { continue };
         let is_whole_quorum =
             node.is_controller() && node.id().is_some_and(|id| node.voter_ids() == Some(vec![id]));
@@ -74,7 +77,7 @@ fn separate_clusters(loaded: &Loaded) -> Clusters {
 /// The nodes that have too few brokers as separate clusters, but not as one. If they cannot be one either, there is an
 /// error whether or not the guess is right.
 fn nodes_with_cured_errors(apart: &[Finding], joined: &[Finding]) -> HashSet<NodeRef> {
-    let is_too_few = |finding: &&Finding| finding.counts_brokers && finding.is_error();
+    let is_too_few = |finding: &&Finding| finding.assessment.counts_brokers && finding.is_error();
     let mut nodes: HashSet<NodeRef> =
         apart.iter().filter(is_too_few).flat_map(|one| one.nodes.clone()).collect();
     for node in joined.iter().filter(is_too_few).flat_map(|finding| &finding.nodes) {

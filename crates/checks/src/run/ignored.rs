@@ -43,14 +43,13 @@ fn covers_node(ignore: &Ignore, base: &PathBase, finding: &Diagnostic, cx: &Cont
 
 fn nodes(finding: &Diagnostic) -> Vec<Cow<'_, str>> {
     let mut names = Vec::from_iter(finding.nodes.iter().chain(&finding.workloads).map(Cow::from));
-    if let Some((former, _)) =
-        finding.help_layout.former_owner.as_ref().filter(|(name, _)| name.contains(':'))
+    if let Some((former, _)) = finding.identity.former_owner.as_ref().filter(|(name, _)| name.contains(':'))
         && let Some(plain) = finding.workloads.first().or(finding.nodes.first())
     {
         names.push(path::child(path::parent(plain), former).into());
     }
     // Settings may still know these nodes as `base/kafka`.
-    if finding.help_layout.added_stages.is_in_assumed {
+    if finding.identity.added_stages.is_in_assumed {
         let in_base =
             |name: &String| path::child(&path::child(path::parent(name), BASE_ALONE), path::file_name(name));
         names.extend(finding.nodes.iter().map(|name| in_base(name).into()));

@@ -216,7 +216,7 @@ fn in_clusters(
                 Sees::Brokers(look) => {
                     let Some(brokers) = Brokers::of(one) else { continue };
                     let whose = |finding: &mut Finding| {
-                        (finding.cluster, finding.counts_brokers) = (Some(one.at), true)
+                        (finding.cluster, finding.assessment.counts_brokers) = (Some(one.at), true)
                     };
                     check.run(found, |out| look(one, &brokers, out), whose);
                 }

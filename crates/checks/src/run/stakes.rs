@@ -45,7 +45,7 @@ impl Stakes<'_> {
             return Some(why.into());
         }
 
-        let reason = match finding.correction.as_ref()? {
+        let reason = match finding.impact.correction.as_ref()? {
             Correction::Idle(reason) => (*reason).to_owned(),
             Correction::Sets(settings) => why_nothing_changes(settings)?,
             Correction::Advertises { listeners, works_for } => {

@@ -27,7 +27,7 @@ pub(super) fn gather(found: &mut Sink, cx: &Context<'_>) {
 /// The placeholder for which a program refuses to start.
 fn placeholder_of(finding: &Finding, cx: &Context<'_>, env_files: &HashSet<FileId>) -> Option<Span> {
     if finding.current_severity() != Severity::Error
-        || finding.effect != Effect::RefusesStart
+        || finding.impact.effect != Effect::RefusesStart
         || cx.is_hidden(finding)
     {
         return None;
@@ -40,10 +40,10 @@ fn united(cx: &Context<'_>, place: Span, all: Vec<Finding>) -> Option<Finding> {
     let mut all = all.into_iter();
     let mut finding = all.next()?.label("a placeholder").help(FILL_IN);
     // Baselines know it by the file that uses the variable.
-    finding.fingerprint_file = finding.fingerprint_file.or(Some(finding.primary.span.file));
+    finding.identity.fingerprint_file = finding.identity.fingerprint_file.or(Some(finding.primary.span.file));
     finding.primary.span = place;
     finding.fixes.clear();
-    finding.blame = None;
+    finding.assessment.blame = None;
     for other in all {
         other.nodes.iter().for_each(|node| finding.add_node(*node));
     }

@@ -63,7 +63,7 @@ impl Unparsed {
             }
 
             let Some(cluster) = finding.cluster.and_then(|at| clusters.get(at)) else { return false };
-            if !ABSENT.contains(&finding.code) && !finding.counts_brokers {
+            if !ABSENT.contains(&finding.code) && !finding.assessment.counts_brokers {
                 return false;
             }
 

@@ -31,8 +31,8 @@ fn problem(finding: &Finding, cx: &Context<'_>) -> Problem {
         subjects,
         cluster: finding.cluster,
         severity: finding.current_severity(),
-        effect: finding.effect,
-        differing_voters: finding.differing_voters.clone(),
+        effect: finding.impact.effect,
+        differing_voters: finding.impact.differing_voters.clone(),
     }
 }
 
@@ -75,7 +75,7 @@ pub(super) fn mark(
                 problem.differing_voters.clear();
             }
             let trend = earlier.trend(&problem);
-            finding.is_worsened = trend == Trend::Worse;
+            finding.assessment.is_worsened = trend == Trend::Worse;
             trends.push((finding, trend));
         }
 
@@ -93,7 +93,7 @@ fn mark_causes_of_verdict(
     old_verdict: ClusterVerdict,
     has_lost_problem: bool,
 ) {
-    if ClusterVerdict::of(now) >= old_verdict.min(ClusterVerdict::Unknown) {
+    if now.verdict >= old_verdict.min(ClusterVerdict::Unknown) {
         return;
     }
 
@@ -107,7 +107,7 @@ fn mark_causes_of_verdict(
     }
 
     for (finding, _) in findings {
-        finding.is_worsened = true;
+        finding.assessment.is_worsened = true;
     }
 }
 
@@ -145,7 +145,7 @@ impl<'r> Earlier<'r> {
     }
 
     fn verdict(&self, cluster: ClusterRef) -> Option<ClusterVerdict> {
-        self.revision.report.clusters.get(cluster)?.formation.as_ref().map(ClusterVerdict::of)
+        self.revision.report.clusters.get(cluster)?.formation.as_ref().map(|formation| formation.verdict)
     }
 
     /// Whether all nodes with this problem have kept their value of its setting.

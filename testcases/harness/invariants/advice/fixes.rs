@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use engine::diagnostic::{Diagnostic, Safety, Severity, layout};
+use engine::diagnostic::{Diagnostic, Safety, Severity};
 use engine::effective;
 use engine::report::Report;
 use engine::settings::{Detail, Settings};
@@ -63,7 +63,8 @@ pub(super) fn spares_other_clusters(
     complaints: &mut Complaints,
 ) {
     let report = subject.report();
-    let alike = report.diagnostics.iter().flat_map(layout::with_notes).filter(|one| one.code == finding.code);
+    let alike =
+        report.diagnostics.iter().flat_map(Diagnostic::with_notes).filter(|one| one.code == finding.code);
     let alike = Vec::from_iter(alike);
     let mut spared = Vec::new();
     for (at, cluster) in report.clusters.entries() {
@@ -123,7 +124,7 @@ pub(super) fn promised(subjects: &[Subject]) -> impl FnOnce(&mut Complaints) + S
         let mut offered = std::collections::BTreeSet::new();
         let generated = Vec::from_iter(slips::reports());
         let reports = subjects.iter().map(Subject::report).chain(&generated);
-        for d in reports.flat_map(|report| &report.diagnostics).flat_map(layout::with_notes) {
+        for d in reports.flat_map(|report| &report.diagnostics).flat_map(Diagnostic::with_notes) {
             for mend in &d.fixes {
                 offered.insert((d.code, mend.safety));
             }

@@ -13,7 +13,7 @@ mod words;
 
 use std::collections::BTreeMap;
 
-use engine::diagnostic::{Code, Diagnostic, Fix, HelpPart, Severity, layout};
+use engine::diagnostic::{Code, Diagnostic, Fix, HelpPart, Severity};
 use engine::report::Report;
 use kraftlint::fix;
 use libtest_mimic::Trial;
@@ -121,7 +121,9 @@ fn apply(
     complaints: &mut Complaints,
 ) {
     let what = format!("{} `{}`: {}", finding.code.id(), finding.message, fix.message);
-    report.diagnostics = vec![Diagnostic { fixes: vec![fix.clone()], ..finding.clone() }];
+    let mut with_one_fix = finding.clone();
+    with_one_fix.fixes = vec![fix.clone()];
+    report.diagnostics = vec![with_one_fix];
     let plan = fix::plan(report, true);
     if plan.applied != 1 {
         return complaints.add(format!("{what}: it cannot be applied: {:?}", fix.edits));
@@ -158,8 +160,8 @@ fn is_cured(
     let own = Identity::of(before, finding);
     let [had, has] = [before, after].map(|report| count(report, Severity::Info).remove(&own).unwrap_or(0));
     complaints.check(has < had, || format!("{what}: the finding stays"));
-    for note in layout::notes(finding) {
-        let mut left = after.diagnostics.iter().flat_map(layout::with_notes);
+    for note in &finding.notes {
+        let mut left = after.diagnostics.iter().flat_map(Diagnostic::with_notes);
         let stays = left.any(|other| {
             other.code == note.code && other.message == note.message && other.nodes == note.nodes
         });

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use engine::diagnostic::{Code, Diagnostic, layout};
+use engine::diagnostic::{Code, Diagnostic};
 use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
 
@@ -137,7 +137,7 @@ fn can_have(way: &str, fault: &Fault) -> bool {
 
 fn spares_prod(way: Way, fault: Fault, c: &mut Complaints) {
     let subject = subject(&files(way, fault, Fault { shared: fault.shared, ..HEALTHY }));
-    let found = subject.report().diagnostics.iter().flat_map(layout::with_notes);
+    let found = subject.report().diagnostics.iter().flat_map(Diagnostic::with_notes);
     let Some(finding) = found.into_iter().find(|finding| finding.code == fault.code) else {
         return c.add(format!("no {}", fault.code.id()));
     };

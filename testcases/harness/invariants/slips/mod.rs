@@ -83,7 +83,7 @@ fn softens_nothing(complaints: &mut Complaints) {
             .clusters
             .iter()
             .filter_map(|cluster| cluster.formation.as_ref())
-            .map(ClusterVerdict::of)
+            .map(|formation| formation.verdict)
             .min()
             .unwrap()
     };

@@ -163,7 +163,7 @@ fn ticks_promise_no_more_than_was_checked(subject: &Subject, c: &mut Complaints)
 
 fn objection(cluster: &Cluster, report: &Report) -> Option<String> {
     let formation = cluster.formation.as_ref()?;
-    if ClusterVerdict::of(formation) != ClusterVerdict::Forms {
+    if formation.verdict != ClusterVerdict::Forms {
         return Some(formation.summary.clone());
     }
     if let Some(answer) =

@@ -76,10 +76,10 @@ impl Health {
         let mut health = Health { all: count(found.iter(), sources), ..Health::default() };
         for d in found.iter().filter(|d| d.current_severity() >= Severity::Warning) {
             health.rules.extend(d.nodes.iter().map(|node| (*node, d.code)));
-            if d.effect == Effect::RefusesStart {
+            if d.impact.effect == Effect::RefusesStart {
                 let client = d.client.and_then(|at| model.clients.get(at)).map(|client| &client.name);
                 let is_certain =
-                    d.is_error() && d.nodes.len() <= 1 && d.refused_by != Some(RefusedBy::Compose);
+                    d.is_error() && d.nodes.len() <= 1 && d.impact.refused_by != Some(RefusedBy::Compose);
                 let nodes = d.nodes.iter().filter_map(|at| model.node(*at));
                 for name in nodes.map(|node| &node.name).chain(client) {
                     let keys = health.refused.entry(name.clone()).or_default();
@@ -181,7 +181,7 @@ fn leaves_unread(finding: &Finding) -> bool {
     match finding.code {
         Code::KL903 => finding.nodes.is_empty(),
         Code::KL001 | Code::KL002 | Code::KL004 => true,
-        _ => finding.is_error() && finding.refused_by == Some(RefusedBy::Compose),
+        _ => finding.is_error() && finding.impact.refused_by == Some(RefusedBy::Compose),
     }
 }
 

@@ -110,7 +110,7 @@ impl<'m> Context<'m> {
 
     /// Does a selected rule report its cause?
     pub(crate) fn is_hidden(&self, finding: &Finding) -> bool {
-        finding.hidden_by.iter().any(|cause| self.settings_for(finding).wants(*cause))
+        finding.assessment.hidden_by.iter().any(|cause| self.settings_for(finding).wants(*cause))
     }
 
     /// A cluster has one purpose, so it is enough that the settings of one node say so.

@@ -33,13 +33,14 @@ impl Revision {
     pub fn side(&self) -> Side<'_> {
         Side { model: &self.model, clusters: &self.clusters }
     }
-}
 
-/// Whether an assumed plain start has an error or a warning of its own that it did not have `before`. If not, the run is better off
-/// without that stage.
-pub fn needs_plain_start(revision: &Revision, before: Option<&Revision>) -> bool {
-    let count =
-        |one: &Revision, code| one.health.faults_of_plain_starts.iter().filter(|own| *own == code).count();
-    let is_new = |code| before.is_none_or(|before| count(before, code) < count(revision, code));
-    revision.health.faults_of_plain_starts.iter().any(is_new)
+    /// Whether an assumed plain start has an error or a warning of its own that it did not have `before`. If not, the run is better off
+    /// without that stage.
+    pub fn needs_plain_start(&self, before: Option<&Revision>) -> bool {
+        let count = |one: &Revision, code| {
+            one.health.faults_of_plain_starts.iter().filter(|own| *own == code).count()
+        };
+        let is_new = |code| before.is_none_or(|before| count(before, code) < count(self, code));
+        self.health.faults_of_plain_starts.iter().any(is_new)
+    }
 }

@@ -9,10 +9,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::concerned::{Kind, Party};
-use super::layout::with_notes;
 use super::mask::HIDDEN;
 use super::own_commands::CREATE_BASELINE;
-use super::{Code, Diagnostic, Effect, Severity, party};
+use super::{Code, Diagnostic, Effect, Severity};
 use crate::base::path_base::PathBase;
 use model::stage::BASE_ALONE;
 use reading::by_name;
@@ -138,7 +137,7 @@ impl Known {
         let Some(name) = &self.severity else { return true };
         let mut was =
             [Severity::Info, Severity::Warning, Severity::Error].into_iter().find(|s| s.name() == name);
-        if self.effect.is_none() && finding.help_layout.is_hint_in_old_baselines {
+        if self.effect.is_none() && finding.identity.is_hint_in_old_baselines {
             was = was.max(Some(Severity::Warning));
         }
         let effect = Effect::BY_HARM.into_iter().find(|effect| self.effect.as_deref() == Some(effect.name()));
@@ -156,7 +155,7 @@ impl Known {
 
     /// Earlier releases lowered a finding that only the base had, because an overlay corrected it. The user's files are no worse.
     fn was_lowered_in_base(&self, finding: &Diagnostic) -> bool {
-        let added = &finding.help_layout.added_stages;
+        let added = &finding.identity.added_stages;
         let is_only_in = |name: &str| self.stages.as_ref().is_some_and(|stages| stages.iter().eq([name]));
         !self.all_stages_checked
             && (is_only_in(BASE_ALONE) && !added.names.is_empty()
@@ -166,16 +165,16 @@ impl Known {
     fn has_nodes_of(&self, finding: &Diagnostic) -> bool {
         let Some(known) = &self.nodes else { return true };
         // If a cluster has too few brokers for its replicas, one more broker is a partial repair, although it repeats the setting.
-        let has_grown = (1..finding.help_layout.brokers).contains(&self.brokers);
+        let has_grown = (1..finding.identity.brokers).contains(&self.brokers);
         if has_grown && (Code::KL310..=Code::KL318).contains(&finding.code) && finding.code != Code::KL314 {
             return true;
         }
-        if finding.help_layout.former_owner.as_ref().is_some_and(|(owner, _)| known.contains(owner)) {
+        if finding.identity.former_owner.as_ref().is_some_and(|(owner, _)| known.contains(owner)) {
             return true;
         }
         // Only newer entries record an effect.
         let unlisted =
-            if self.effect.is_none() { finding.help_layout.not_in_old_baselines.as_slice() } else { &[] };
+            if self.effect.is_none() { finding.identity.not_in_old_baselines.as_slice() } else { &[] };
         let mut rest = known.iter();
         nodes_of(finding, unlisted).iter().all(|node| rest.any(|one| one == node))
     }
@@ -187,11 +186,10 @@ impl Known {
 fn nodes_of(finding: &Diagnostic, unlisted: &[String]) -> Vec<String> {
     let keeps_out = matches!(finding.code.meta().effect, Effect::RefusesStart | Effect::CannotJoin);
     let all = if keeps_out || finding.workloads.is_empty() {
-        let layout = &finding.help_layout;
-        let left_out: BTreeSet<&str> = layout
+        let left_out: BTreeSet<&str> = finding
             .in_other_stages
             .iter()
-            .chain(&layout.not_in_baselines)
+            .chain(&finding.identity.not_in_baselines)
             .chain(unlisted)
             .map(String::as_str)
             .collect();
@@ -213,26 +211,11 @@ fn workloads_at_fault(finding: &Diagnostic) -> Vec<&str> {
 }
 
 fn names_of(finding: &Diagnostic, kind: Kind) -> BTreeSet<String> {
-    party::of(finding).iter().filter(|party| party.kind == kind).map(|party| party.name.clone()).collect()
+    finding.parties.all.iter().filter(|party| party.kind == kind).map(|party| party.name.clone()).collect()
 }
 
 fn hex(hash: u64) -> String {
     format!("{hash:016x}")
-}
-
-/// Takes the topics that `baseline` knows out of a finding that lists several.
-pub fn keep_new_topics(finding: &mut Diagnostic, baseline: &Baseline) {
-    let known = party::of(finding).iter().filter(|party| baseline.has_party(finding, party));
-    let known = known.map(|party| party.name.clone()).collect();
-    party::leave_out(finding, &known);
-}
-
-/// The files for which `baseline` has the rule and the key of one of `findings`.
-pub fn files_with_alike<'b>(baseline: &'b Baseline, findings: &[Diagnostic]) -> Vec<&'b str> {
-    let reported = HashSet::from_iter(findings.iter().map(|d| (d.rule(), d.keys.first())));
-    let alike =
-        baseline.known.values().filter(|entry| reported.contains(&(entry.code.as_str(), entry.key.as_ref())));
-    distinct(alike.map(|entry| entry.file.as_str()))
 }
 
 #[derive(Deserialize)]
@@ -294,23 +277,23 @@ impl Baseline {
             key: d.keys.first().cloned(),
             other_keys: d.keys.iter().skip(1).cloned().collect(),
             nodes: d.owner().map(|_| nodes_of(d, &[])),
-            brokers: d.help_layout.brokers,
-            stages: d.help_layout.stages.clone(),
-            all_stages_checked: d.help_layout.added_stages.has_any,
+            brokers: d.identity.brokers,
+            stages: d.identity.stages.clone(),
+            all_stages_checked: d.identity.added_stages.has_any,
             severity: Some(d.severity.name().to_owned()),
             effect: Some(d.effect.name().to_owned()),
             topics: names_of(d, Kind::Topic),
             clients: names_of(d, Kind::Client),
-            series: d.help_layout.series.map(hex),
+            series: d.identity.series.map(hex),
             fingerprint: hex(d.fingerprint),
         };
-        let all = || findings.iter().flat_map(with_notes);
+        let all = || findings.iter().flat_map(Diagnostic::with_notes);
         let mut baseline = Baseline::new(all().map(|d| (d.fingerprint, known(d))).collect());
         for d in all() {
-            for former in d.former_fingerprint.into_iter().chain(d.help_layout.split_from) {
+            for former in d.identity.former_fingerprint.into_iter().chain(d.identity.split_from) {
                 baseline.former.entry(former).or_default().push(d.fingerprint);
             }
-            for party in party::of(d) {
+            for party in &d.parties.all {
                 baseline.masked_topics.extend(party.unmasked_name.clone().zip(Some(party.name.clone())));
             }
         }
@@ -320,11 +303,26 @@ impl Baseline {
     /// True if the finding is known, and has not become worse.
     pub fn knows(&self, finding: &Diagnostic) -> bool {
         // Its slip may be known under another rule.
-        with_notes(finding).any(|one| one.severity >= finding.severity && self.has(one))
+        finding.with_notes().any(|one| one.severity >= finding.severity && self.has(one))
+    }
+
+    /// Takes the known topics out of a finding that lists several.
+    pub fn keep_new_topics(&self, finding: &mut Diagnostic) {
+        let known = finding.parties.all.iter().filter(|party| self.has_party(finding, party));
+        let known = known.map(|party| party.name.clone()).collect();
+        finding.leave_out_topics(&known);
+    }
+
+    /// The files that have an entry with the rule and the key of one of `findings`.
+    pub fn files_with_alike(&self, findings: &[Diagnostic]) -> Vec<&str> {
+        let reported = HashSet::from_iter(findings.iter().map(|d| (d.rule(), d.keys.first())));
+        let alike =
+            self.known.values().filter(|entry| reported.contains(&(entry.code.as_str(), entry.key.as_ref())));
+        distinct(alike.map(|entry| entry.file.as_str()))
     }
 
     pub(crate) fn has(&self, finding: &Diagnostic) -> bool {
-        let parties = party::of(finding);
+        let parties = &finding.parties.all;
         if !parties.is_empty() && parties.iter().all(|party| self.has_party(finding, party)) {
             return true;
         }
@@ -333,9 +331,8 @@ impl Baseline {
         let is_for_any = |known: &&Known| known.series.is_none() || parties.is_empty();
         let is_for_these =
             |known: &&Known| is_for_any(known) || parties.iter().all(|party| known.names(party));
-        let own =
-            entry(Some(finding.fingerprint)).or(entry(finding.help_layout.split_from)).filter(is_for_any);
-        let former = entry(finding.former_fingerprint).filter(is_for_these);
+        let own = entry(Some(finding.fingerprint)).or(entry(finding.identity.split_from)).filter(is_for_any);
+        let former = entry(finding.identity.former_fingerprint).filter(is_for_these);
         own.or(former).is_some_and(|known| self.covers(known, finding))
     }
 
@@ -344,10 +341,10 @@ impl Baseline {
     }
 
     fn has_stages_of(&self, entry: &Known, finding: &Diagnostic) -> bool {
-        let layout = &finding.help_layout;
-        let (Some(own), Some(found)) = (&entry.stages, &layout.stages) else { return true };
+        let identity = &finding.identity;
+        let (Some(own), Some(found)) = (&entry.stages, &identity.stages) else { return true };
         let known = self.stages.get(&entry.subject()).filter(|_| !own.is_empty()).unwrap_or(own);
-        let added = &layout.added_stages;
+        let added = &identity.added_stages;
         let is_outdated = added.has_any && !entry.all_stages_checked;
         // The overlays for development and tests inherit what is known about their base. In an outdated entry, they may have other names.
         if (added.has_assumed || is_outdated)
@@ -366,7 +363,7 @@ impl Baseline {
         }
         // A line in a guide or an override file for another service is enough to make the plain start a stage.
         let plain_start_counts =
-            layout.is_in_proven_plain_start || entry.all_stages_checked && added.is_in_assumed;
+            identity.is_in_proven_plain_start || entry.all_stages_checked && added.is_in_assumed;
         !new.iter().any(|stage| plain_start_counts || !is_plain_start(stage))
     }
 
@@ -378,7 +375,7 @@ impl Baseline {
     }
 
     fn has_party(&self, finding: &Diagnostic, party: &Party) -> bool {
-        let Some(series) = finding.help_layout.series else { return false };
+        let Some(series) = finding.identity.series else { return false };
         let mut names = [&party.name].into_iter().chain(&party.unmasked_name);
         let fingerprint = names.find_map(|name| self.by_party.get(&(hex(series), party.kind, name.clone())));
         fingerprint.and_then(|own| self.known.get(own)).is_some_and(|known| self.covers(known, finding))

@@ -114,6 +114,16 @@ impl Code {
         self >= Code::KL950
     }
 
+    /// Does the rule's page list this subject under `about`?
+    pub fn is_about(self, about: About) -> bool {
+        self.meta().about.contains(&about)
+    }
+
+    /// Is the rule an obstacle that stops no node which has come far enough to write a log?
+    pub fn lets_nodes_run(self) -> bool {
+        self.meta().harm.lets_nodes_run()
+    }
+
     /// The metadata on the rule's page.
     #[expect(clippy::indexing_slicing, reason = "one macro writes the variants and the rows")]
     pub fn meta(self) -> &'static Meta {

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::{Diagnostic, Secrets, party, secrets};
+use super::{Diagnostic, Secrets, secrets};
 use crate::base::path_base::PathBase;
 use reading::hash::HashMap;
 use reading::source::{Sources, Span};
@@ -26,15 +26,15 @@ impl Fingerprints {
         sources: &Sources,
         path_base: &PathBase,
     ) {
-        d.help_layout.former_key = secrets::clean(d, secrets).or(d.help_layout.former_key.take());
-        d.help_layout.parties.drop_repeats();
-        d.former_fingerprint = None;
+        d.identity.former_key = secrets::clean(d, secrets).or(d.identity.former_key.take());
+        d.parties.drop_repeats();
+        d.identity.former_fingerprint = None;
         self.number(d, sources, path_base);
-        if let Some((owner, file)) = &d.help_layout.former_owner {
+        if let Some((owner, file)) = &d.identity.former_owner {
             let base = fingerprint(d.rule(), &path_base.path(sources.name(*file)), Some(owner), &d.keys);
-            d.former_fingerprint = Some(numbered(base, 0));
+            d.identity.former_fingerprint = Some(numbered(base, 0));
         }
-        for note in &mut d.help_layout.notes {
+        for note in &mut d.notes {
             self.give(note, secrets, sources, path_base);
         }
     }
@@ -42,24 +42,24 @@ impl Fingerprints {
     /// Gives `d` the fingerprints that it has with this `path_base`.
     pub(crate) fn number(&mut self, d: &mut Diagnostic, sources: &Sources, path_base: &PathBase) {
         let path = path(d, sources, path_base);
-        if let Some(key) = &d.help_layout.former_key {
+        if let Some(key) = &d.identity.former_key {
             let base = fingerprint(d.rule(), &path, d.owner(), std::slice::from_ref(key));
-            d.former_fingerprint = Some(numbered(base, self.count(base)));
+            d.identity.former_fingerprint = Some(numbered(base, self.count(base)));
         }
 
         let base = fingerprint(d.rule(), &path, d.owner(), &d.keys);
-        let Some(party) = party::of(d).first() else {
+        let Some(party) = d.parties.all.first() else {
             d.fingerprint = numbered(base, self.count(base));
             return self.share_between_stages(d, base);
         };
         let of_party = mix(mix(base, b"\0"), party.name.as_bytes());
         let rank = self.count(of_party);
-        d.help_layout.series = Some(numbered(base, rank));
+        d.identity.series = Some(numbered(base, rank));
 
-        if d.help_layout.parties.is_split_off {
+        if d.parties.is_split_off {
             // A comment may hide the first, which would have had the next number.
             let next = numbered(base, self.counts.get(&base).copied().unwrap_or(0));
-            d.help_layout.split_from = Some(self.leaders.get(&(base, d.found_at())).copied().unwrap_or(next));
+            d.identity.split_from = Some(self.leaders.get(&(base, d.found_at())).copied().unwrap_or(next));
             d.fingerprint = numbered(of_party, rank);
         } else {
             d.fingerprint = numbered(base, self.count(base));
@@ -71,9 +71,9 @@ impl Fingerprints {
     /// A stage that an earlier release did not check may have the same problem with other values, and take its number. So a baseline
     /// also knows each of these findings by the fingerprint of the first.
     fn share_between_stages(&mut self, d: &mut Diagnostic, base: u64) {
-        if d.help_layout.added_stages.has_any && d.help_layout.former_key.is_none() {
+        if d.identity.added_stages.has_any && d.identity.former_key.is_none() {
             let first = *self.firsts.entry((base, d.found_at())).or_insert(d.fingerprint);
-            d.former_fingerprint = (first != d.fingerprint).then_some(first);
+            d.identity.former_fingerprint = (first != d.fingerprint).then_some(first);
         }
     }
 
@@ -86,7 +86,7 @@ impl Fingerprints {
 }
 
 fn path<'s>(d: &Diagnostic, sources: &'s Sources, path_base: &PathBase) -> Cow<'s, str> {
-    path_base.path(sources.name(d.fingerprint_file.unwrap_or(d.found_at().file)))
+    path_base.path(sources.name(d.identity.fingerprint_file.unwrap_or(d.found_at().file)))
 }
 
 fn numbered(base: u64, number: u64) -> u64 {

@@ -96,7 +96,7 @@ impl RefusedBy {
 /// Can a fix be applied without review?
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Safety {
-    /// It changes no effective value of a program that starts. A rule only proposes this; [`crate::fixes`] decides.
+    /// It changes no effective value of a program that starts. A rule only proposes this; `fixes` in the engine decides.
     Safe,
     /// It may change the behaviour of the cluster.
     Unsafe,

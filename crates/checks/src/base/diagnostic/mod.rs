@@ -3,13 +3,15 @@
 //! Rules create diagnostics and know nothing about output. Only this module decides the order of findings.
 
 mod baseline;
+mod blamed;
 pub mod code;
 pub(crate) mod concerned;
 pub(crate) mod deletion;
 mod fingerprints;
 pub(crate) mod grades;
 mod help;
-pub mod layout;
+mod identity;
+mod markup;
 pub mod mask;
 pub mod own_commands;
 pub mod party;
@@ -23,27 +25,28 @@ use std::borrow::Cow;
 use std::cmp::Ordering;
 
 use crate::base::path_base::PathBase;
-pub use baseline::{Baseline, files_with_alike, keep_new_topics};
+pub use baseline::Baseline;
 pub(crate) use baseline::{PLAIN_START, is_plain_start};
+pub(crate) use blamed::Blamed;
 pub use code::{Code, Meta};
+use concerned::Parties;
 pub use deletion::{Deletion, real_name};
 pub(crate) use fingerprints::Fingerprints;
 pub use grades::{Effect, RefusedBy, Safety, Severity};
-pub(crate) use help::AddedStages;
-pub(crate) use help::Blamed;
-pub use help::{HelpLayout, HelpPart, ProgramOption, Remedy, paragraphs};
-use knowledge::kafka::setting::Setting;
+pub use help::{HelpPart, ProgramOption, Remedy, paragraphs};
+pub(crate) use identity::{AddedStages, BaselineIdentity};
 use knowledge::kafka::version::VersionSet;
+pub(crate) use markup::Markup;
 use model::ClusterRef;
-use model::former::IntoRef;
 use model::mention::unmarked;
 use reading::hash::HashSet;
 use reading::sort::Order as _;
-use reading::source::{FileId, Sources, Span, path};
+use reading::source::{Sources, Span, path};
 pub use reading::text::Edit;
-use reading::text::{Slice, Text};
+use reading::text::Slice;
+pub use secrets::Secrets;
 pub(crate) use secrets::hide_earlier_remarks;
-pub use secrets::{Secrets, is_part_of_secret, shown_topic_name};
+pub use traits::About;
 
 /// The maximum number of labels and nodes to compare with a new one, because a finding may have tens of
 /// thousands.
@@ -129,15 +132,10 @@ pub struct Diagnostic {
     /// The releases that reject it, if that depends on the release; empty for all releases that the node may
     /// run.
     pub refused_in: VersionSet,
-    /// It counts for the verdicts on its nodes but is not shown, because only unlikely releases reject the
-    /// configuration.
-    pub quiet: bool,
     /// What is wrong, with the values that matter.
     pub message: String,
     /// Why it matters, and what to do.
     pub help: Cow<'static, str>,
-    /// For [`Diagnostic::help_parts`].
-    pub help_layout: HelpLayout,
     /// The value to change.
     pub primary: Label,
     /// The evidence, in any file.
@@ -148,8 +146,6 @@ pub struct Diagnostic {
     pub client: Option<usize>,
     /// Names of the nodes concerned, unique in the report.
     pub nodes: Vec<String>,
-    /// The same with the name of its workload for each pod, if there are pods. Settings and baselines know these names.
-    pub workloads: Vec<String>,
     /// Those of them that are not at fault, but only compared with the others; each with the place of its value.
     pub compared: Vec<(String, Span)>,
     /// Kafka keys concerned; the first is the one under the primary label.
@@ -160,46 +156,28 @@ pub struct Diagnostic {
     pub fixes: Vec<Fix>,
     /// A stable identity: a hash of its rule, file, node and key.
     pub fingerprint: u64,
-    /// Its fingerprint in older baselines, if these differ in whether its key is part of a secret, or know it
-    /// together with another finding.
-    pub former_fingerprint: Option<u64>,
-    /// The file under which baselines know it, if that may not be the file of its primary label.
-    pub fingerprint_file: Option<FileId>,
-    /// Baselines know it without its nodes.
-    #[doc(hidden)]
-    pub has_no_owner: bool,
     /// How to accept it, if it is about something that only the earlier files have.
     pub deletion: Option<Box<Deletion>>,
-}
-
-/// What a label can point at.
-pub trait Place {
-    /// Adds a related label here.
-    fn add_to(self, finding: Diagnostic, message: Cow<'static, str>) -> Diagnostic;
-}
-
-impl Place for Span {
-    fn add_to(self, finding: Diagnostic, message: Cow<'static, str>) -> Diagnostic {
-        finding.related(self, message)
-    }
-}
-
-impl Place for Slice<'_> {
-    fn add_to(self, finding: Diagnostic, message: Cow<'static, str>) -> Diagnostic {
-        finding.related_value(self, message)
-    }
-}
-
-impl Place for &Text {
-    fn add_to(self, finding: Diagnostic, message: Cow<'static, str>) -> Diagnostic {
-        finding.related_text(self, message)
-    }
-}
-
-impl Place for &Setting {
-    fn add_to(self, finding: Diagnostic, message: Cow<'static, str>) -> Diagnostic {
-        finding.related_value(self.place(), message)
-    }
+    /// The other findings that follow from the same mistake.
+    pub notes: Vec<Diagnostic>,
+    /// What would close the gap that the finding reports. With `None`, all of its help text says that.
+    pub remedy: Option<Remedy>,
+    /// Whether the finding had a fix that cannot be written where its file came from.
+    pub is_fix_withheld: bool,
+    /// The command-line options that the advice mentions.
+    pub(crate) mentioned_options: Vec<ProgramOption>,
+    /// The spans of the related labels that only show where a value comes from, such as the use of a variable.
+    pub(crate) trail: HashSet<Span>,
+    /// Like `nodes`, with the name of its workload for each pod, if there are pods. Settings and baselines know these names.
+    pub(crate) workloads: Vec<String>,
+    /// The last of `nodes`, which only repeat the others in further stages.
+    pub(crate) in_other_stages: Vec<String>,
+    pub(crate) parties: Parties,
+    /// Whether the change has made this problem worse, so that nothing from before the change hides it.
+    pub(crate) is_worsened: bool,
+    pub(crate) blamed: Option<Box<Blamed>>,
+    pub(crate) markup: Markup,
+    pub(crate) identity: BaselineIdentity,
 }
 
 impl Diagnostic {
@@ -212,25 +190,31 @@ impl Diagnostic {
             effect: meta.effect,
             refused_by: meta.refused_by,
             refused_in: VersionSet::NONE,
-            quiet: false,
             message: message.into(),
             help: Cow::Borrowed(""),
-            help_layout: HelpLayout::default(),
             primary: Label { span, message: Cow::Borrowed("") },
             related: Vec::new(),
             cluster: None,
             client: None,
             nodes: Vec::new(),
-            workloads: Vec::new(),
             compared: Vec::new(),
             keys: Vec::new(),
             policy: None,
             fixes: Vec::new(),
             fingerprint: 0,
-            former_fingerprint: None,
-            fingerprint_file: None,
-            has_no_owner: false,
             deletion: None,
+            notes: Vec::new(),
+            remedy: None,
+            is_fix_withheld: false,
+            mentioned_options: Vec::new(),
+            trail: HashSet::default(),
+            workloads: Vec::new(),
+            in_other_stages: Vec::new(),
+            parties: Parties::default(),
+            is_worsened: false,
+            blamed: None,
+            markup: Markup::default(),
+            identity: BaselineIdentity::default(),
         }
     }
 
@@ -238,7 +222,9 @@ impl Diagnostic {
     /// related labels.
     pub fn at(code: Code, value: Slice<'_>, message: impl Into<String>) -> Diagnostic {
         let mut diagnostic = Diagnostic::new(code, value.span(), message);
-        diagnostic.add_uses(value);
+        for usage in value.uses() {
+            diagnostic.push_trail(usage.span, trace::used_through(&usage.name));
+        }
         diagnostic
     }
 
@@ -249,23 +235,23 @@ impl Diagnostic {
 
     /// The place by which baselines and the settings of folders know it.
     pub(crate) fn found_at(&self) -> Span {
-        self.help_layout.found_at.unwrap_or(self.primary.span)
-    }
-
-    fn add_uses(&mut self, value: Slice<'_>) {
-        for usage in value.uses() {
-            self.push_trail(usage.span, trace::used_through(&usage.name));
-        }
+        self.identity.found_at.unwrap_or(self.primary.span)
     }
 
     fn push_related(&mut self, span: Span, message: impl Into<Cow<'static, str>>) -> bool {
         add_label(&self.primary, &mut self.related, Label { span, message: message.into() })
     }
 
-    fn push_trail(&mut self, span: Span, message: impl Into<Cow<'static, str>>) {
+    /// Adds a related label that only shows where a value comes from.
+    pub fn push_trail(&mut self, span: Span, message: impl Into<Cow<'static, str>>) {
         if self.push_related(span, message) {
-            self.help_layout.trail.insert(span);
+            self.trail.insert(span);
         }
+    }
+
+    /// Does `label` only show where a value comes from, and nothing to compare the value with?
+    pub fn leads_to_value(&self, label: &Label) -> bool {
+        self.trail.contains(&label.span)
     }
 
     /// Sets the text of the primary label.
@@ -289,39 +275,10 @@ impl Diagnostic {
         self
     }
 
-    /// Adds evidence at a value, with the variables that it came from.
-    #[must_use]
-    pub fn related_value(mut self, value: Slice<'_>, message: impl Into<Cow<'static, str>>) -> Diagnostic {
-        self.push_related(value.span(), message);
-        self.add_uses(value);
-        self
-    }
-
-    /// Adds evidence at a text.
-    pub fn related_text(self, value: &Text, message: impl Into<Cow<'static, str>>) -> Diagnostic {
-        self.related_value(value.slice(), message)
-    }
-
-    /// Adds evidence at `place`, if there is one.
-    pub fn related_if(self, place: Option<impl Place>, message: impl Into<Cow<'static, str>>) -> Diagnostic {
-        match place {
-            Some(place) => place.add_to(self, message.into()),
-            None => self,
-        }
-    }
-
     /// Sets the severity of this finding.
     #[must_use]
     pub fn severity(mut self, severity: Severity) -> Diagnostic {
         self.severity = severity;
-        self
-    }
-
-    /// Sets the effect of this finding, and what rejects the configuration.
-    #[must_use]
-    pub fn effect(mut self, effect: Effect, refused_by: Option<RefusedBy>) -> Diagnostic {
-        self.effect = effect;
-        self.refused_by = refused_by;
         self
     }
 
@@ -330,11 +287,6 @@ impl Diagnostic {
     pub fn key(mut self, key: impl Into<String>) -> Diagnostic {
         self.keys.push(key.into());
         self
-    }
-
-    /// Adds several Kafka keys.
-    pub fn keys<const N: usize>(self, keys: [&str; N]) -> Diagnostic {
-        keys.into_iter().fold(self, Diagnostic::key)
     }
 
     /// Adds a node, unless it is already there.
@@ -350,27 +302,6 @@ impl Diagnostic {
         }
     }
 
-    /// Sets the cluster.
-    #[must_use]
-    pub fn cluster(mut self, cluster: impl IntoRef<ClusterRef>) -> Diagnostic {
-        self.cluster = Some(cluster.into_ref());
-        self
-    }
-
-    /// Adds a fix.
-    #[must_use]
-    pub fn fix(mut self, fix: Fix) -> Diagnostic {
-        self.fixes.push(fix);
-        self
-    }
-
-    /// Makes it a finding of the user's own rule `name`.
-    #[must_use]
-    pub fn policy(mut self, name: &str) -> Diagnostic {
-        self.policy = Some(name.to_owned());
-        self
-    }
-
     /// The name of the rule: `duplicate-node-id`, or that of the user's own rule.
     pub fn rule_name(&self) -> &str {
         self.policy.as_deref().unwrap_or(self.code.name())
@@ -384,30 +315,55 @@ impl Diagnostic {
     /// The node or workload under which baselines know it. Only the last part of the name counts: the rest depends on the PATH that was
     /// given.
     fn owner(&self) -> Option<&str> {
-        if self.has_no_owner {
+        if self.identity.has_no_owner {
             return None;
         }
         self.workloads.first().or(self.nodes.first()).map(|name| path::file_name(name))
     }
 
-    /// The nodes to change: those concerned, without those that are only [compared](Diagnostic::compared) with them.
-    pub fn at_fault(&self) -> impl Iterator<Item = &str> {
-        let blamed = self.help_layout.blamed.as_ref().map(|blamed| blamed.nodes.iter().map(String::as_str));
-        blamed.map_or_else(|| Vec::from_iter(self.not_compared()), Vec::from_iter).into_iter()
+    /// Its nodes, without those that only repeat them in further stages.
+    pub fn own_nodes(&self) -> &[String] {
+        self.nodes.get(..self.nodes.len().saturating_sub(self.in_other_stages.len())).unwrap_or_default()
     }
 
-    fn not_compared(&self) -> impl Iterator<Item = &str> {
-        let compared: HashSet<&str> = self.compared.iter().map(|(name, _)| name.as_str()).collect();
-        self.nodes.iter().map(String::as_str).filter(move |name| !compared.contains(name))
+    /// Whether the change has made this problem or one of its notes worse. The finding is then new, whatever knows it from before.
+    pub fn has_become_worse(&self) -> bool {
+        self.with_notes().any(|one| one.is_worsened)
     }
 
-    /// The help as prose, lines to paste and steps.
-    pub fn help_parts(&self) -> Vec<HelpPart> {
-        let mut parts = paragraphs(self.help_layout.advice(&self.help));
-        for text in parts.iter_mut().flat_map(HelpPart::texts_mut) {
-            *text = unmarked(text).into_owned();
+    /// The command-line options that are needed to follow the advice.
+    pub fn needed_options(&self) -> impl Iterator<Item = ProgramOption> {
+        let needs_variables = matches!(
+            self.remedy,
+            Some(Remedy::Variable | Remedy::ImageTag | Remedy::OtherVariable | Remedy::ImageVariables)
+        );
+        self.mentioned_options.iter().copied().chain(needs_variables.then_some(ProgramOption::Env))
+    }
+
+    /// Takes over the topics, clients and stages of a finding that is printed as part of this one.
+    pub(crate) fn absorb(&mut self, other: &mut Diagnostic) {
+        self.parties.absorb(&mut other.parties);
+        self.is_worsened |= other.is_worsened;
+        self.identity.absorb(&mut other.identity);
+    }
+
+    /// Keeps the file of the primary label in the fingerprint, even if that label moves later.
+    pub fn pin_fingerprint_file(&mut self) {
+        self.identity.fingerprint_file.get_or_insert(self.primary.span.file);
+    }
+
+    /// Gives a `new` place to everything that the finding and its notes show. Fixes stay as they are.
+    pub fn move_places(&mut self, new: &dyn Fn(Span) -> Span) {
+        let labels = [&mut self.primary].into_iter().chain(&mut self.related).map(|label| &mut label.span);
+        let causes = self.blamed.iter_mut().flat_map(|blamed| &mut blamed.causes);
+        let compared = self.compared.iter_mut().map(|(_, span)| span);
+        for span in labels.chain(causes).chain(compared).chain(&mut self.identity.found_at) {
+            *span = new(*span);
         }
-        parts
+
+        self.parties.move_places(new);
+        self.trail = self.trail.iter().copied().map(new).collect();
+        self.notes.iter_mut().for_each(|note| note.move_places(new));
     }
 
     /// Every label, the primary one first.
@@ -427,7 +383,7 @@ pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &
             && a.changed_cluster() == b.changed_cluster()
             && unmarked(&a.message) == unmarked(&b.message);
         if same {
-            b.help_layout.absorb(&mut a.help_layout);
+            b.absorb(a);
             for node in a.nodes.drain(..) {
                 if !b.nodes.contains(&node) {
                     b.nodes.push(node);
@@ -441,7 +397,7 @@ pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &
     for d in diagnostics.iter_mut() {
         fingerprints.give(d, &secrets, sources, path_base);
     }
-    if diagnostics.iter().any(|d| d.help_layout.found_at.is_some()) {
+    if diagnostics.iter().any(|d| d.identity.found_at.is_some()) {
         diagnostics.order_by(|a, b| order(a, b, |d| d.primary.span, sources));
     }
 }
@@ -454,7 +410,7 @@ pub(crate) fn order(
     sources: &Sources,
 ) -> Ordering {
     let key = |span: Span| (sources.name(span.file), span.start, span.end);
-    let rule = |d: &Diagnostic| (d.code, d.help_layout.parties.is_split_off);
+    let rule = |d: &Diagnostic| (d.code, d.parties.is_split_off);
     key(place(a))
         .cmp(&key(place(b)))
         .then_with(|| rule(a).cmp(&rule(b)))

@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::ops::Range;
 
-use super::{Diagnostic, Remedy, mask};
+use super::{Diagnostic, HelpPart, Remedy, mask};
 use knowledge::kafka::catalog::{self, Scope};
 use model::Model;
 use model::mention::unmarked;
@@ -150,20 +150,20 @@ impl<'s> Secrets<'s> {
         near.remarks.order_by_key(|(written, _)| std::cmp::Reverse(written.len()));
         near
     }
-}
 
-/// The name of a topic as it may be shown. A variable may have put a secret into it.
-pub fn shown_topic_name<'t>(secrets: &Secrets<'_>, name: &'t Text) -> Cow<'t, str> {
-    secrets.hide_parts(name.as_str(), &name.slice().spans(), name.as_str().into())
-}
+    /// The name of a topic as it may be shown. A variable may have put a secret into it.
+    pub fn topic_name<'t>(&self, name: &'t Text) -> Cow<'t, str> {
+        self.hide_parts(name.as_str(), &name.slice().spans(), name.as_str().into())
+    }
 
-/// Whether `key`, which is written as `name`, is itself part of a secret. A parser takes a line of a private key for a key, and
-/// also a password on a line of its own.
-pub fn is_part_of_secret(secrets: &Secrets<'_>, key: &str, name: &Text) -> bool {
-    let span = name.span();
-    // A key that a chart or an image adds for a secret has the place of its value.
-    let is_added = || mask::is_secret_key(key) && !secrets.sources.text(span).contains(key);
-    !is_known_key(key) && !secrets.touching(span.file, span.range()).is_empty() && !is_added()
+    /// Whether `key`, which is written as `name`, is itself part of a secret. A parser takes a line of a private key for a key, and
+    /// also a password on a line of its own.
+    pub fn is_part_of_secret(&self, key: &str, name: &Text) -> bool {
+        let span = name.span();
+        // A key that a chart or an image adds for a secret has the place of its value.
+        let is_added = || mask::is_secret_key(key) && !self.sources.text(span).contains(key);
+        !is_known_key(key) && !self.touching(span.file, span.range()).is_empty() && !is_added()
+    }
 }
 
 fn is_known_key(key: &str) -> bool {
@@ -369,7 +369,7 @@ pub(super) fn clean(d: &mut Diagnostic, secrets: &Secrets<'_>) -> Option<String>
         let key = std::mem::replace(key, mask::HIDDEN.to_owned());
         former = (i == 0).then_some(key).or(former);
     }
-    for party in &mut d.help_layout.parties.all {
+    for party in &mut d.parties.all {
         if let Some(masked) = near.clean_marked(&party.name, &[], mask::HIDDEN) {
             party.unmasked_name = Some(std::mem::replace(&mut party.name, masked));
         }
@@ -414,7 +414,7 @@ fn clean_texts(d: &mut Diagnostic, near: &Near) {
     if let Some(message) = clean(&d.message, &instead) {
         d.message = message;
         // The name of the variable may be what was hidden.
-        d.help_layout.remedy.take_if(|remedy| matches!(remedy, Remedy::Variable | Remedy::ImageTag));
+        d.remedy.take_if(|remedy| matches!(remedy, Remedy::Variable | Remedy::ImageTag));
     }
     let help = || {
         format!(
@@ -428,12 +428,14 @@ fn clean_texts(d: &mut Diagnostic, near: &Near) {
     {
         d.help = if new.is_empty() { help() } else { new }.into();
         // The parts only count if they still give the whole help. Otherwise one of them may have the secret.
-        for text in d.help_layout.parts.iter_mut().flat_map(super::HelpPart::texts_mut) {
+        for text in d.markup.help_parts.iter_mut().flat_map(HelpPart::texts_mut) {
             if let Some(new) = clean(text, "") {
                 *text = new;
             }
         }
-        d.help_layout.parts = d.help_layout.advice(&d.help);
+        if HelpPart::join(&d.markup.help_parts) != d.marked(&d.help) {
+            d.markup.help_parts.clear();
+        }
     }
     for label in std::iter::once(&mut d.primary).chain(&mut d.related) {
         if let Cow::Owned(text) = &label.message

@@ -2,10 +2,6 @@
 //!
 //! A supply has a first *step*, and the files of running nodes as its *last resort*.
 
-use std::sync::{LazyLock, Mutex, PoisonError};
-
-use reading::hash::HashMap;
-
 /// How to supply what kraftlint does not know.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Supply {
@@ -60,15 +56,13 @@ pub enum NodeFiles {
 }
 
 impl Supply {
-    /// All of it in sentences. The released `Answer::help` is static, so each of the few supplies keeps its text.
-    pub(crate) fn text(self) -> &'static str {
-        static TEXTS: LazyLock<Mutex<HashMap<Supply, &str>>> = LazyLock::new(Mutex::default);
-        let word = || match (self.first, self.last_resort) {
+    /// The first step and the last resort, in sentences.
+    pub(crate) fn text(self) -> String {
+        match (self.first, self.last_resort) {
             (Some(step), Some(files)) => format!("{} Otherwise, copy {}.", step.text(), files.with_target()),
             (None, Some(files)) => format!("Copy {}.", files.with_target()),
             (first, None) => first.map(Step::text).unwrap_or_default(),
-        };
-        TEXTS.lock().unwrap_or_else(PoisonError::into_inner).entry(self).or_insert_with(|| word().leak())
+        }
     }
 }
 

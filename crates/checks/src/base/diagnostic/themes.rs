@@ -1,5 +1,4 @@
 //! How lists of rules are arranged for people: by theme, with the six founding checks marked.
-//! These are not methods of `Code`, because the library would export them.
 
 use super::Code;
 use super::traits::FoundingCheck;
@@ -30,8 +29,10 @@ const THEMES: [(&str, &str); 12] = [
     ("KL9", "Changes to a running cluster"),
 ];
 
-/// The heading under which a rule is listed.
-pub fn theme(code: Code) -> &'static str {
-    let row = THEMES.iter().find(|(prefix, _)| code.id().starts_with(prefix));
-    row.map_or("Other rules", |(_, title)| title)
+impl Code {
+    /// The heading under which the rule is listed.
+    pub fn theme(self) -> &'static str {
+        let row = THEMES.iter().find(|(prefix, _)| self.id().starts_with(prefix));
+        row.map_or("Other rules", |(_, title)| title)
+    }
 }

@@ -64,14 +64,14 @@ pub(crate) fn to_origins(d: &mut Diagnostic, sources: &Sources, secrets: &Secret
     if d.labels().all(|(label, _)| rendering(label.span).is_none()) {
         return;
     }
-    d.help_layout.former_key = secrets::clean(d, secrets);
+    d.identity.former_key = secrets::clean(d, secrets);
 
     let primary = rendering(d.primary.span);
     let through = primary.and_then(|own| own.at(d.primary.span)?.through);
     let through = through.filter(|through| !sources.origin(d.primary.span).contains(*through));
     let variant = d.labels().find_map(|(label, _)| rendering(label.span)?.variant);
     d.primary = traced(&d.primary, sources, secrets);
-    let trail = std::mem::take(&mut d.help_layout.trail);
+    let trail = std::mem::take(&mut d.trail);
     for label in std::mem::take(&mut d.related) {
         let Label { span, message } = traced(&label, sources, secrets);
         // Different places may be somewhere in the same file.

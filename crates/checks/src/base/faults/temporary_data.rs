@@ -56,7 +56,7 @@ impl Purpose {
             Purpose::NamedProduction => (Severity::Warning, NAMED_PRODUCTION),
             Purpose::SeveralMachines => (Severity::Info, NOT_PRODUCTION),
         };
-        finding.is_hint_in_old_baselines = self == Purpose::NamedProduction;
+        finding.identity.is_hint_in_old_baselines = self == Purpose::NamedProduction;
         finding.options.push(ProgramOption::Deployment);
         finding.severity(severity).advise(reason)
     }

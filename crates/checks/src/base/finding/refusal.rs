@@ -18,7 +18,7 @@ pub(crate) fn refusal(node: &Node, refusing: VersionSet, by: RefusedBy, finding:
         return None;
     }
     let mut finding = finding.node(node).effect(Effect::RefusesStart, Some(by));
-    finding.refused_in = hit;
+    finding.impact.refused_in = hit;
     Some(finding.severity(if node.versions.within(hit) { Severity::Error } else { Severity::Warning }))
 }
 
@@ -34,9 +34,9 @@ pub(crate) fn refusal_of_client(
         return None;
     }
     finding.client = Some(index);
-    finding.refused_in = hit;
+    finding.impact.refused_in = hit;
     // A placeholder would be rejected, but someone will fill it in before the client starts.
-    finding.quiet |= finding.keys.iter().any(|key| client.is_to_fill(key));
+    finding.assessment.quiet |= finding.keys.iter().any(|key| client.is_to_fill(key));
     let severity = if client.releases().within(hit) { Severity::Error } else { Severity::Warning };
     // A hint stays a hint.
     let severity = severity.min(finding.severity);
@@ -46,7 +46,7 @@ pub(crate) fn refusal_of_client(
 /// Reports each fault once, even if releases name it differently, and drops faults that only matter to releases hardly anyone runs.
 pub(crate) fn settle(found: &mut Vec<Finding>, model: &Model) {
     let mut places: HashMap<_, Vec<usize>> = HashMap::default();
-    let by_release = |d: &Finding| !d.quiet && !d.refused_in.is_empty();
+    let by_release = |d: &Finding| !d.assessment.quiet && !d.impact.refused_in.is_empty();
     for (i, d) in found.iter().enumerate().filter(|(_, d)| by_release(d)) {
         let node = d.nodes.first().copied();
         places.entry((d.code, d.primary.span, node, d.client)).or_default().push(i);
@@ -56,12 +56,12 @@ pub(crate) fn settle(found: &mut Vec<Finding>, model: &Model) {
         let node = node.and_then(|at| model.node(at));
         let client = client.and_then(|c| model.clients.get(c));
         let Some(versions) = client.map(|c| c.releases()).or_else(|| Some(node?.versions)) else { continue };
-        let weight = |i: &usize| found.get(*i).map(|d| (d.severity, d.refused_in.iter().count()));
+        let weight = |i: &usize| found.get(*i).map(|d| (d.severity, d.impact.refused_in.iter().count()));
         all.order_by_key(|i| (std::cmp::Reverse(weight(i)), *i));
         // If one release rejects both, they are two separate faults.
         let mut kept: Vec<(usize, VersionSet)> = Vec::new();
         for i in all {
-            let Some(refusing) = found.get(i).map(|d| d.refused_in) else { continue };
+            let Some(refusing) = found.get(i).map(|d| d.impact.refused_in) else { continue };
             match kept.iter_mut().find(|(_, by)| !by.meets(refusing)) {
                 Some((_, by)) => {
                     *by = by.or(refusing);
@@ -76,7 +76,7 @@ pub(crate) fn settle(found: &mut Vec<Finding>, model: &Model) {
             let is_past = client.is_some_and(|c| c.versions.is_empty())
                 && refusing.within(VersionSet::before((3, 9, 0)));
             let verdict = if versions.within(refusing) {
-                let alone = found.get(i).is_some_and(|d| d.refused_in == refusing);
+                let alone = found.get(i).is_some_and(|d| d.impact.refused_in == refusing);
                 if alone { Settled::AsFound } else { Settled::Sure }
             } else if is_past || node.is_some_and(Node::is_early) || !is_known && is_odd(refusing) {
                 Settled::Dropped
@@ -100,11 +100,11 @@ pub(crate) fn settle(found: &mut Vec<Finding>, model: &Model) {
             true
         }
         Some(Settled::Perhaps(refusing)) => {
-            d.only_in = Some(*refusing);
+            d.assessment.only_in = Some(*refusing);
             true
         }
         Some(Settled::ByLibrary(refusing)) => {
-            d.only_in = Some(*refusing);
+            d.assessment.only_in = Some(*refusing);
             // The client's library is probably none of the releases that refuse it.
             d.lower(Severity::Info, "");
             true

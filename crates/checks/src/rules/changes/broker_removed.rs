@@ -141,7 +141,7 @@ fn deleted<'m>(cx: &OneChange<'_>, old: &'m Node, survivor: &Node) -> Removal<'m
     if in_inventory.is_some() {
         // Baselines and comments may know the finding by this place.
         finding = finding.related(survivor.anchor, "the settings of the hosts that stay");
-        finding.fingerprint_file = Some(template);
+        finding.identity.fingerprint_file = Some(template);
     }
     // In the later revision, its ref would mean another node.
     finding.program = Some(old.name.clone());

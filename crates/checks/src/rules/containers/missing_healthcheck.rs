@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             };
             let Some(at) = cx.model.process_named(cx.at, dependency.service.as_str()) else { continue };
             if let Some(mut finding) = reported.remove(&at) {
-                if let Some(Damage::Stops(nodes)) = &mut finding.own_harm {
+                if let Some(Damage::Stops(nodes)) = &mut finding.impact.own_harm {
                     nodes.extend(stopped);
                 }
                 reported.insert(at, finding.related_text(condition, "also waits"));

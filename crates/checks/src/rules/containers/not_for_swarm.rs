@@ -16,9 +16,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
         let mut found = compose_only_parts(command);
         found.extend(command.unedited_config.map(unedited_config));
-        for finding in found.iter_mut().filter(|finding| finding.effect == Effect::RefusesStart) {
+        for finding in found.iter_mut().filter(|finding| finding.impact.effect == Effect::RefusesStart) {
             finding.cluster = cx.cluster_of(first);
-            finding.own_harm = Some(Damage::Stops(nodes.iter().map(|node| node.at).collect()));
+            finding.impact.own_harm = Some(Damage::Stops(nodes.iter().map(|node| node.at).collect()));
         }
         found.extend(ignored_options(cx, project, command));
         if Stages::of(cx.model).starts.get(&project).is_some_and(Starts::has_raw_env_files) {

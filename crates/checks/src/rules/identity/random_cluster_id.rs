@@ -32,7 +32,7 @@ fn in_shared_script(cx: &OneCluster<'_>) -> Option<Finding> {
         ));
         if drawn.is_standalone {
             finding = finding.severity(Severity::Info);
-            finding.is_guessed = true;
+            finding.assessment.is_guessed = true;
         }
     }
     Some(nodes.iter().fold(finding, |finding, node| finding.node(node)))

@@ -68,7 +68,7 @@ fn by_kafka(node: &Node, setting: &Setting) -> Option<Finding> {
             .help(format!("{stops} {advice}"));
     let mut finding = refusal(node, refusing, RefusedBy::Config, finding)?;
     // Kafka 3.9 and later allow it, so do not warn while the release is unknown.
-    finding.quiet = !node.versions.within(refusing);
+    finding.assessment.quiet = !node.versions.within(refusing);
     Some(finding)
 }
 

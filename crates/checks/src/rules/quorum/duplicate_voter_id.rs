@@ -51,7 +51,7 @@ pub(super) fn leave_to_node_ids(cx: &Context<'_>, found: &mut [Finding]) {
 
     for own in found.iter_mut().filter(|one| one.code == Code::KL112) {
         if trace::is_rendered(own.primary.span, cx.sources) && ids.contains(&start(own.primary.span)) {
-            own.hidden_by.push(Code::KL101);
+            own.assessment.hidden_by.push(Code::KL101);
         }
     }
 }

@@ -86,7 +86,7 @@ fn lost(cx: &OneCluster<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]
         .help(help)
         .fix_if(Assignments::fix_numbers(cx, controllers.iter().copied(), &[key], value))
         .key(key);
-    finding.is_hint_in_old_baselines = leaves_one_replica;
+    finding.identity.is_hint_in_old_baselines = leaves_one_replica;
     for node in brokers.iter().filter(|n| n.settings.get(key).is_some()) {
         finding = finding.node(node);
     }

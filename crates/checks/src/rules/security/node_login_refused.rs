@@ -17,7 +17,7 @@ pub(super) fn hide_behind_default_mechanism(cx: &Context<'_>, found: &mut [Findi
 
     for finding in found.iter_mut().filter(|one| one.code == Code::KL233) {
         if !finding.nodes.is_empty() && finding.nodes.iter().all(|node| failing.contains(node)) {
-            finding.hidden_by.push(Code::KL702);
+            finding.assessment.hidden_by.push(Code::KL702);
         }
     }
 }

@@ -138,7 +138,7 @@ fn cause(refused: &Finding, server: &Node, guard: &Guard<'_>, user: &str) -> Opt
         |entry: &str| joined_users(entry).nth(1).is_some() && joined_users(entry).any(|name| name == user);
     let entry = principal::entries(&guard.users?.value).find(|entry| has_user(entry.as_str()))?;
     let finding = commas(server, entry).node(server).harm(refused.damage());
-    Some(finding.severity(refused.current_severity()).effect(refused.effect, None).help(format!(
+    Some(finding.severity(refused.current_severity()).effect(refused.impact.effect, None).help(format!(
         "None of them is a super user, so the nodes themselves, which connect as User:{user}, are locked out. Separate the entries with \
          semicolons on every node: User:admin;User:broker."
     )))

@@ -66,7 +66,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         if let Some(setting) = superfluous(node, &finding) {
             finding.fixes.extend(new_lines::removal(cx, node, setting));
         }
-        let by = finding.refused_by.unwrap_or(RefusedBy::Config);
+        let by = finding.impact.refused_by.unwrap_or(RefusedBy::Config);
         out.extend(refusal(node, refusing, by, finding));
     }
 }

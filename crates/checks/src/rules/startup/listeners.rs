@@ -45,7 +45,7 @@ pub(super) fn no_port(key: &str, listener: &Listener<'_>, by: RefusedBy) -> Find
         .help("Kafka cannot use this port.")
         .advise("Use a port from 1 to 65535. With 0, the system chooses a free one.")
         .key(key);
-    finding.refused_by = Some(by);
+    finding.impact.refused_by = Some(by);
     finding
 }
 

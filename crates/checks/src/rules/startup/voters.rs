@@ -37,7 +37,7 @@ fn unroutable(node: &Node, voters: &Voters<'_>, out: &mut Sink) {
     out.extend(refusal(node, VersionSet::since((3, 8, 0)), RefusedBy::Broker, finding()));
     if let Some(mut config) = refusal(node, early, RefusedBy::Config, finding()) {
         // The same fault is already reported; this one only adds the verdict of the configuration class.
-        config.quiet = true;
+        config.assessment.quiet = true;
         out.push(config);
     }
 }

@@ -132,7 +132,7 @@ fn finding(cx: &OneCluster<'_>, users: &[User<'_>]) -> Option<Finding> {
     } else if node.process.is_none() && node.host.is_none() && node.run_volumes.is_empty() {
         // Containers on the host's network share its address, but not its disk.
         finding = finding.advise("kraftlint assumes that the nodes share one file system.");
-        finding.condition = Some("the nodes share one file system");
+        finding.impact.condition = Some("the nodes share one file system");
     }
     Some(users.iter().fold(finding, |finding, (node, dir)| {
         finding

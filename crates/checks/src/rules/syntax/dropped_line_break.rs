@@ -110,7 +110,7 @@ fn joined(cx: &OneFile<'_>, first: &Entry, second: &Entry) -> Option<Finding> {
         .related(second.span, "ends up on the line before it")
         .help(cause.help);
     finding.keys.extend(first.key.iter().chain(&second.key).cloned());
-    finding.garbles = Some(Garbled::Line(second.span));
+    finding.impact.garbles = Some(Garbled::Line(second.span));
     Some(finding)
 }
 

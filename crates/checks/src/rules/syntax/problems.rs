@@ -145,7 +145,7 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
         for finding in out.iter_mut().skip(start) {
             finding.cluster = cluster;
             // If Compose rejects the project, no node of it starts.
-            if finding.effect == Effect::RefusesStart {
+            if finding.impact.effect == Effect::RefusesStart {
                 finding.nodes.clone_from(nodes);
             }
         }

@@ -197,7 +197,7 @@ fn note(cx: &Context<'_>, document: &Document, property: &Property, out: &mut Si
         .fix_if(comment_above(cx, property, at));
     if refused {
         finding = finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(by));
-        finding.refused_in = match refusing {
+        finding.impact.refused_in = match refusing {
             Some(releases) if !formed => releases,
             _ => VersionSet::NONE,
         };

@@ -31,6 +31,6 @@ fn finding(cx: &OneNode<'_>, setting: &Setting) -> Option<Finding> {
         .help("Kafka expects only commas between the items. End the expression with | join(',').")
         .precaution(if key.contains("log.dir") { MOVE_DATA } else { "" })
         .key(key);
-    finding.garbles = Some(Garbled::Line(list));
+    finding.impact.garbles = Some(Garbled::Line(list));
     Some(finding)
 }

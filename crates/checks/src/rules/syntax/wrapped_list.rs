@@ -68,6 +68,6 @@ fn finding(list: &Property, wrapped: &[Property]) -> Option<Finding> {
         .key(key)
         .fix(Fix { safety: Safety::Unsafe, message: "join the lines".to_owned(), edits });
     finding.keys.extend(wrapped.iter().map(|line| line.key.as_str().to_owned()));
-    finding.garbles = Some(Garbled::Line(list.line));
+    finding.impact.garbles = Some(Garbled::Line(list.line));
     Some(finding)
 }

@@ -17,7 +17,7 @@ struct Rank {
 }
 
 fn rank(finding: &Diagnostic) -> Rank {
-    let blamed = finding.help_layout.blamed.as_deref();
+    let blamed = finding.blamed.as_deref();
     Rank {
         severity: finding.severity,
         stops_node: finding.effect == Effect::RefusesStart,
@@ -28,7 +28,7 @@ fn rank(finding: &Diagnostic) -> Rank {
 }
 
 fn causes(finding: &Diagnostic) -> &[Span] {
-    finding.help_layout.blamed.as_ref().map_or(&[], |blamed| &blamed.causes)
+    finding.blamed.as_ref().map_or(&[], |blamed| &blamed.causes)
 }
 
 /// The findings that lead, in their order.
@@ -46,7 +46,7 @@ pub(crate) fn fold(all: Vec<Diagnostic>) -> Vec<Diagnostic> {
         if own.iter().all(|cause| leader_of.contains_key(cause))
             && let Some((_, leader)) = own.first().and_then(|cause| leaders.get_mut(*leader_of.get(cause)?))
         {
-            leader.help_layout.notes.push(finding);
+            leader.notes.push(finding);
             continue;
         }
 

@@ -36,10 +36,9 @@ pub(super) fn assign(
     before: Option<&Revision>,
 ) {
     let mut by_cluster = Groups::default();
-    for finding in found
-        .iter_mut()
-        .filter(|one| !one.code.meta().follows_from.is_empty() && !one.is_typo() && !one.knows_cause)
-    {
+    for finding in found.iter_mut().filter(|one| {
+        !one.code.meta().follows_from.is_empty() && !one.is_typo() && !one.assessment.knows_cause
+    }) {
         let of_node = finding.nodes.first().and_then(|at| cx.cluster_of(cx.model.node(*at)?));
         if let Some(at) = finding.cluster.or(of_node) {
             by_cluster.add(at, finding);
@@ -106,8 +105,8 @@ fn blame(finding: &mut Finding, repairs: &[&Repair<'_>]) {
     finding.fixes = Vec::from_iter(repair::fix(repairs));
     let is_undo = repairs.iter().all(|repair| restores_stored_id(repair.outlier));
     finding.precaution = if is_undo { Some(Caution::NONE) } else { precaution(first.outlier, finding) };
-    finding.summary.get_or_insert_with(|| summary(first.outlier));
-    finding.blame = Some(Box::new(Blame {
+    finding.impact.summary.get_or_insert_with(|| summary(first.outlier));
+    finding.assessment.blame = Some(Box::new(Blame {
         causes: repairs.iter().map(|repair| repair.cause()).collect(),
         nodes: repairs.iter().map(|repair| repair.outlier.node.at).collect(),
         labels: repairs.iter().flat_map(|repair| repair.labels.iter().cloned()).collect(),

@@ -18,12 +18,12 @@ pub(crate) fn mark_typos(found: &mut [Finding], cx: &Context<'_>) {
         }
 
         let only_follows_typo =
-            consequence.hidden_by.last() == Some(&typo.code) || !cx.is_hidden(consequence);
+            consequence.assessment.hidden_by.last() == Some(&typo.code) || !cx.is_hidden(consequence);
         if only_follows_typo && consequence.current_severity() > typo.current_severity() {
             take_severity(typo, consequence);
-            typo.refused_in = consequence.refused_in;
+            typo.impact.refused_in = consequence.impact.refused_in;
         }
-        consequence.hidden_by.push(typo.code);
+        consequence.assessment.hidden_by.push(typo.code);
     }
 }
 
@@ -42,7 +42,7 @@ pub(crate) fn mark_joined_lines(found: &mut [Finding], sources: &Sources) {
 
     for pair in pairs {
         if let Ok([cause, consequence]) = found.get_disjoint_mut(pair) {
-            consequence.hidden_by.push(cause.code);
+            consequence.assessment.hidden_by.push(cause.code);
         }
     }
 }
@@ -77,7 +77,7 @@ fn pairs(found: &[Finding], sources: &Sources, is_cause: fn(&Finding) -> bool) -
 /// The settings that a finding rests on.
 fn settings(finding: &Finding) -> Vec<Place> {
     let with_keys = |owner| finding.keys.iter().map(move |key| Place::Key(owner, key.clone()));
-    match &finding.blame {
+    match &finding.assessment.blame {
         Some(blame) => blame.nodes.iter().copied().map(Owner::Node).flat_map(with_keys).collect(),
         None => owners(finding).flat_map(with_keys).collect(),
     }
@@ -90,7 +90,7 @@ fn worst_errors(found: &[Finding], pairs: &[[usize; 2]], sources: &Sources) -> H
     let lines = HashSet::from_iter(found.iter().filter_map(joined_line).map(|line| sources.line(line)));
     let rank = |error: &Finding| {
         let is_on_line = lines.contains(&sources.line(error.primary.span));
-        (error.effect == Effect::RefusesStart, is_on_line, Reverse(error.code))
+        (error.impact.effect == Effect::RefusesStart, is_on_line, Reverse(error.code))
     };
 
     let mut worst = HashMap::default();
@@ -106,11 +106,11 @@ fn worst_errors(found: &[Finding], pairs: &[[usize; 2]], sources: &Sources) -> H
 }
 
 fn joined_line(finding: &Finding) -> Option<Span> {
-    if let Garbled::Line(line) = finding.garbles? { Some(line) } else { None }
+    if let Garbled::Line(line) = finding.impact.garbles? { Some(line) } else { None }
 }
 
 fn take_severity(cause: &mut Finding, consequence: &Finding) {
     cause.raise(consequence.current_severity());
-    cause.effect = consequence.effect;
-    cause.refused_by = consequence.refused_by;
+    cause.impact.effect = consequence.impact.effect;
+    cause.impact.refused_by = consequence.impact.refused_by;
 }

@@ -23,10 +23,9 @@ fn mark_severity(found: &mut [Finding], sources: &Sources, severity: Severity) {
 
     // Each place of a rule, with the slips that its findings there are blamed on.
     let mut known: HashMap<(Code, Place), HashSet<Option<Span>>> = HashMap::default();
-    for finding in found
-        .iter()
-        .filter(|d| causes.contains(&d.code) && d.current_severity() >= severity && !d.hides_nothing)
-    {
+    for finding in found.iter().filter(|d| {
+        causes.contains(&d.code) && d.current_severity() >= severity && !d.assessment.hides_nothing
+    }) {
         for near in [Near::Line, Near::Cluster, Near::Key, Near::Node] {
             for place in places(finding, near, sources) {
                 known.entry((finding.code, place)).or_default().insert(finding.causes().first().copied());
@@ -55,7 +54,7 @@ fn mark_severity(found: &mut [Finding], sources: &Sources, severity: Severity) {
     for finding in found.iter_mut().filter(|finding| finding.current_severity() == severity) {
         let causes = finding.code.meta().hidden_by.iter().filter(|cause| follows(finding, cause));
         let rules = Vec::from_iter(causes.map(|cause| cause.code));
-        finding.hidden_by.splice(..0, rules);
+        finding.assessment.hidden_by.splice(..0, rules);
     }
 }
 

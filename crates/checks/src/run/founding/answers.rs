@@ -56,7 +56,7 @@ impl Faults {
                     faults.entry((cluster, *check)).or_default().push(Fault {
                         code: finding.code,
                         place,
-                        summary: finding.summary.clone(),
+                        summary: finding.impact.summary.clone(),
                     });
                 }
             }

@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 use super::signs::Kind;
 use super::terms::{self, Term};
 use crate::base::diagnostic::code::Near;
-use crate::base::diagnostic::layout::with_notes;
 use crate::base::diagnostic::{Code, Diagnostic, Effect, Severity};
 use crate::base::report::Report;
 use reading::hash::{HashMap, HashSet};
@@ -83,7 +82,7 @@ pub(super) struct Findings<'f> {
 impl<'f> Findings<'f> {
     pub(super) fn new(findings: &'f [Diagnostic], sources: Option<&Sources>) -> Findings<'f> {
         let mut index = Findings::default();
-        for finding in findings.iter().flat_map(with_notes) {
+        for finding in findings.iter().flat_map(Diagnostic::with_notes) {
             keep_worst(&mut index.all, finding);
             if matches!(finding.effect, Effect::CannotJoin | Effect::RefusesStart) && finding.client.is_none()
             {
@@ -100,7 +99,7 @@ impl<'f> Findings<'f> {
     pub(super) fn with_verdicts(self, report: &Report) -> Findings<'f> {
         let formations = report.clusters.iter().filter_map(|cluster| cluster.formation.as_ref());
         let obstacles = formations.flat_map(|formation| &formation.obstacles).map(|obstacle| obstacle.code);
-        Findings { obstacles: obstacles.filter(|code| !code.meta().harm.lets_nodes_run()).collect(), ..self }
+        Findings { obstacles: obstacles.filter(|code| !code.lets_nodes_run()).collect(), ..self }
     }
 
     /// Each rule once, the most likely first.
@@ -223,7 +222,7 @@ pub(super) fn of_rules<'f>(
 ) -> Vec<&'f Diagnostic> {
     let in_line = HashSet::from_iter(terms::of_line(line));
     let mut ranked = Vec::new();
-    for finding in findings.iter().flat_map(with_notes) {
+    for finding in findings.iter().flat_map(Diagnostic::with_notes) {
         let Some(position) = rules.iter().position(|rule| *rule == finding.code) else { continue };
         let own = terms::of_finding(finding, Some(sources));
         let shared = own.iter().filter(|term| in_line.contains(*term)).map(Shared::of).max();

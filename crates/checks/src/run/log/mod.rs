@@ -19,7 +19,6 @@ mod too_large;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-#[doc(hidden)]
 pub use crate::base::diagnostic::mask::message::LogMask;
 use crate::base::diagnostic::{Code, Diagnostic, Severity};
 use crate::base::report::Report;
@@ -53,13 +52,6 @@ pub struct KnownLine {
     pub is_symptom: bool,
     /// True if the node has started since.
     pub is_over: bool,
-}
-
-/// The lines of `log` that rules are about, without a look at any files.
-pub fn known_lines(log: &str) -> Vec<KnownLine> {
-    let mut lines = faults(log, &[]).unwrap_or_default();
-    lines.retain(|line| !line.rules.is_empty());
-    lines
 }
 
 /// The lines of `log` that show a fault, each kind once. First come those that the `findings` confirm, then causes before symptoms,
@@ -358,7 +350,7 @@ mod tests {
     use reading::source::{FileId, Span};
 
     fn rules(log: &str) -> Vec<Code> {
-        known_lines(log).into_iter().flat_map(|line| line.rules).collect()
+        faults(log, &[]).unwrap_or_default().into_iter().flat_map(|line| line.rules).collect()
     }
 
     /// What is on top if the files have a finding of `rule`.

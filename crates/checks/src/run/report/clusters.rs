@@ -2,11 +2,12 @@
 //!
 //! Verdicts use all findings, even those that are hidden or ignored later: ignoring a finding does not make a node start.
 
-use crate::base::diagnostic::{Secrets, is_part_of_secret, mask};
+use crate::base::diagnostic::{Secrets, mask};
 use crate::base::prelude::*;
 use crate::base::report::{self, Config, Verdict};
 use crate::base::settings::Detail;
 use crate::rules::clients::constructor;
+use crate::rules::identity::cluster_ids;
 use crate::rules::startup::values::undecided;
 use crate::run::report::attendance;
 use crate::run::report::outside;
@@ -36,7 +37,7 @@ pub(crate) fn clusters(
     wanted: Detail,
 ) -> Table<ClusterRef, report::Cluster> {
     let mut refused: HashMap<NodeRef, Refused> = HashMap::default();
-    for d in found.iter().filter(|d| d.effect == Effect::RefusesStart) {
+    for d in found.iter().filter(|d| d.impact.effect == Effect::RefusesStart) {
         for node in &d.nodes {
             let entry = refused.entry(*node).or_default();
             // Only one of the nodes fails to start, and which one is unknown.
@@ -44,10 +45,10 @@ pub(crate) fn clusters(
                 entry.doubt = true;
                 continue;
             }
-            let all = if d.refused_in.is_empty() { VersionSet::all() } else { d.refused_in };
-            if d.is_error() || !d.refused_in.is_empty() {
+            let all = if d.impact.refused_in.is_empty() { VersionSet::all() } else { d.impact.refused_in };
+            if d.is_error() || !d.impact.refused_in.is_empty() {
                 entry.starts = Some(entry.starts.map_or(all, |s| s.or(all)));
-                if d.refused_by == Some(RefusedBy::Config) {
+                if d.impact.refused_by == Some(RefusedBy::Config) {
                     entry.config = Some(entry.config.map_or(all, |s| s.or(all)));
                 }
             } else {
@@ -56,9 +57,10 @@ pub(crate) fn clusters(
         }
     }
     let mut stopped: HashMap<usize, VersionSet> = HashMap::default();
-    for d in found.iter().filter(|d| d.effect == Effect::RefusesStart) {
+    for d in found.iter().filter(|d| d.impact.effect == Effect::RefusesStart) {
         if let Some(client) = d.client {
-            let releases = if d.refused_in.is_empty() { VersionSet::all() } else { d.refused_in };
+            let releases =
+                if d.impact.refused_in.is_empty() { VersionSet::all() } else { d.impact.refused_in };
             let entry = stopped.entry(client).or_insert(VersionSet::NONE);
             *entry = entry.or(releases);
         }
@@ -102,10 +104,8 @@ pub(crate) fn clusters(
                 .collect(),
             clients: clients(cluster),
             tools: routes.as_ref().map(|routes| routes.of_tools(cluster)).unwrap_or_default(),
-            answers: Vec::new(),
-            formation: None,
-            tolerance: None,
             doubts: if wanted >= Detail::Settings { doubts(model, sources, cluster) } else { Vec::new() },
+            ..report::Cluster::default()
         })
         .collect()
 }
@@ -221,6 +221,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
             IdValue::Known(text) => text.known().map(|id| mask::only_harmless("cluster.id", id).into_owned()),
             _ => None,
         }),
+        cluster_id_origin: if wanted >= Detail::Settings { cluster_id_origin(node) } else { None },
         listeners: entries(node, "listeners").or_else(|| match node.lookup("listeners") {
             Lookup::Default(value) => Some(vec![value.to_owned()]),
             _ => None,
@@ -230,6 +231,12 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         verdicts,
         ..named
     }
+}
+
+fn cluster_id_origin(node: &Node) -> Option<(&'static str, Span)> {
+    let mut ids = node.cluster_ids.iter();
+    let id = ids.find(|id| matches!(&id.value, IdValue::Known(text) if text.known().is_some()))?;
+    Some((cluster_ids::source(id).trim_start_matches("the "), id.span))
 }
 
 fn voters(node: &Node) -> Option<Vec<String>> {
@@ -254,7 +261,7 @@ fn settings(node: &Node, secrets: &Secrets<'_>, wanted: Detail) -> Vec<report::S
         .filter(|s| !s.value.as_str().is_empty() || s.key().contains('.'))
         .map(|s| node.provided.iter().find(|written| written.key() == s.key()).unwrap_or(s))
         .map(|s| report::Setting {
-            key: if is_part_of_secret(secrets, s.key(), &s.name) {
+            key: if secrets.is_part_of_secret(s.key(), &s.name) {
                 mask::HIDDEN.to_owned()
             } else {
                 s.key().replace(HOLE, "${…}")

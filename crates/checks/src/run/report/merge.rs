@@ -77,8 +77,8 @@ impl Fault {
         let mut first = copies.remove(0);
 
         for copy in &copies {
-            first.is_worsened |= copy.is_worsened;
-            if let Some(blame) = &mut first.blame {
+            first.assessment.is_worsened |= copy.assessment.is_worsened;
+            if let Some(blame) = &mut first.assessment.blame {
                 let others = copy.culprits().into_iter().filter(|node| blame.nodes.first() != Some(node));
                 blame.nodes.extend(Vec::from_iter(others));
             }

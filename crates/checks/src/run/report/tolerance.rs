@@ -1,6 +1,6 @@
 //! How many nodes of a cluster may fail before something stops.
 
-use crate::base::diagnostic::{Secrets, shown_topic_name};
+use crate::base::diagnostic::Secrets;
 use crate::base::lookups::numbers::number;
 use crate::base::prelude::*;
 use crate::base::report::{MayFail, Tolerance};
@@ -10,7 +10,7 @@ use model::quorum::has_static_voters;
 use reading::source::Sources;
 use reading::state::{Quorum, State};
 
-/// The name that [`MayFail`] was released with for topics that use `default.replication.factor`.
+/// What JSON calls the topics that use `default.replication.factor`. Sentences use a longer name.
 const DEFAULT_TOPICS: &str = "topics with the default factor";
 
 /// What stops if too many brokers fail: the keys for its replicas, and for those that must be in sync.
@@ -37,7 +37,7 @@ impl Use {
 }
 
 /// `None` if the files do not show the whole cluster.
-pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<(Tolerance, Vec<String>)> {
+pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<Tolerance> {
     if !cluster.complete && !cluster.declared {
         return None;
     }
@@ -100,7 +100,7 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
             None => known("min.insync.replicas")?,
         };
         Some(Use {
-            what: format!("topic {}", topic.name.known().map(|_| shown_topic_name(&secrets, &topic.name))?),
+            what: format!("topic {}", topic.name.known().map(|_| secrets.topic_name(&topic.name))?),
             is_plural: false,
             number: may_fail(replicas, in_sync),
         })
@@ -123,9 +123,9 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
         observers: observers.iter().map(|title| unmarked(title).into_owned()).collect(),
         brokers: brokers.len(),
         brokers_may_fail: uses.iter().map(plain).collect(),
+        sentences: Vec::new(),
     };
-    let sentences = sentences(&tolerance, &observers, &uses);
-    Some((tolerance, sentences))
+    Some(Tolerance { sentences: sentences(&tolerance, &observers, &uses), ..tolerance })
 }
 
 /// The saved state only makes an answer worse, because it may be old.

@@ -37,7 +37,7 @@ pub(super) fn keep_off_base(cx: &Context<'_>, finding: &mut Finding) -> Option<S
     let mut of_peers = project.processes.iter().filter_map(|process| process.variable(own.name.as_str()));
     let replaced =
         of_peers.find(|one| one.name.file() != base && one.overrides.iter().any(|old| old.file == base))?;
-    if !finding.is_founding() && finding.blame.is_none() {
+    if !finding.is_founding() && finding.assessment.blame.is_none() {
         return None;
     }
     finding.fixes.clear();

@@ -66,7 +66,7 @@ pub(super) fn by_cluster<'f>(
 ) -> HashMap<ClusterRef, Vec<&'f Finding>> {
     let mut all: HashMap<_, Vec<_>> = HashMap::default();
     let mut in_projects: HashMap<FileId, &Finding> = HashMap::default();
-    for finding in found.filter(|finding| finding.is_serious() || finding.is_guessed) {
+    for finding in found.filter(|finding| finding.is_serious() || finding.assessment.is_guessed) {
         if stops_project(finding) {
             in_projects.entry(finding.primary.span.file).or_insert(finding);
             continue;
@@ -89,14 +89,14 @@ pub(super) fn by_cluster<'f>(
 /// If Compose rejects a file, it starts none of its services.
 fn stops_project(finding: &Finding) -> bool {
     finding.code.meta().harm == Harm::StopsProject
-        && finding.refused_by == Some(RefusedBy::Compose)
+        && finding.impact.refused_by == Some(RefusedBy::Compose)
         && finding.is_error()
         && finding.nodes.is_empty()
 }
 
 /// The nodes that it stops, but may not name.
 pub(super) fn also_stopped(finding: &Finding) -> &[NodeRef] {
-    if let Some(Damage::Stops(nodes)) = &finding.own_harm { nodes } else { &[] }
+    if let Some(Damage::Stops(nodes)) = &finding.impact.own_harm { nodes } else { &[] }
 }
 
 impl<'m> Fault<'m> {
@@ -122,8 +122,9 @@ impl<'m> Fault<'m> {
             Damage::Misnames { caller, server } => rift(caller, server, listener_name)?,
             Damage::Unusable(what) => Impact::Unusable(what),
             Damage::UnusableIfOnAll(what) => {
-                is_certain =
-                    finding.is_serious() && !finding.is_guessed && brokers(&nodes) == brokers(&roster.nodes);
+                is_certain = finding.is_serious()
+                    && !finding.assessment.is_guessed
+                    && brokers(&nodes) == brokers(&roster.nodes);
                 Impact::Unusable(what)
             }
         };
@@ -132,7 +133,7 @@ impl<'m> Fault<'m> {
 
     /// The rule under which the user sees it.
     pub(super) fn rule(&self) -> Code {
-        self.finding.hidden_by.first().copied().unwrap_or(self.finding.code)
+        self.finding.assessment.hidden_by.first().copied().unwrap_or(self.finding.code)
     }
 
     /// Is it about the start of the nodes or about their quorum?
@@ -162,7 +163,7 @@ impl<'m> Fault<'m> {
     /// The reason in a verdict. The finding's own message may hold a secret.
     pub(super) fn describe(&self, roster: &Roster<'_>) -> String {
         let image = self.finding.nodes.iter().find_map(|at| roster.cx.image_of(roster.get(*at)?)?.known());
-        let what = match (&self.impact, image, &self.finding.summary) {
+        let what = match (&self.impact, image, &self.finding.impact.summary) {
             (Impact::Unusable(what), ..) => (*what).to_owned(),
             (Impact::NoImage, Some(image), _) => format!("the image {image} cannot be pulled"),
             (.., Some(summary)) => summary.clone(),
@@ -232,7 +233,7 @@ fn clash<'m>(
         // Its rival is another program, or itself.
         [_] => return Some(Impact::Unclear),
         // Other things being equal, the node that has to change loses.
-        _ => match &finding.blame {
+        _ => match &finding.assessment.blame {
             Some(blame) => rivals.sort_by_cached_key(|node| blame.nodes.contains(&node.at)),
             None if !is_race => rivals.rotate_left(1),
             None => {}
@@ -299,7 +300,7 @@ fn security(node: &Node) -> Vec<String> {
 pub(super) fn refused(faults: &[Fault<'_>], roster: &Roster<'_>) -> HashSet<NodeRef> {
     let mut refused = HashSet::default();
     for fault in
-        faults.iter().filter(|fault| fault.is_certain && fault.finding.effect == Effect::RefusesStart)
+        faults.iter().filter(|fault| fault.is_certain && fault.finding.impact.effect == Effect::RefusesStart)
     {
         if let Impact::Stops(nodes) = &fault.impact {
             refused.extend(nodes.iter().map(|node| node.at));

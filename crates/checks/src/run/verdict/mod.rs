@@ -23,13 +23,11 @@ use crate::base::platform::operators::manager_of_quorum;
 use crate::base::prelude::*;
 use crate::base::report::{self, Answer, ClusterVerdict, Fate, Forecast, Formation, Obstacle, Reason};
 use crate::base::settings::Detail;
-use crate::rules::identity::cluster_ids;
 use crate::run::report::print::quotes;
 use crate::run::report::tolerance;
 use election::{Ending, Trial};
 use fault::{Fault, Impact};
 use hindrances::add_hindrances;
-use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::newer::NewerRelease;
 use model::mention::unmarked;
 use model::{Clusters, Table};
@@ -49,7 +47,7 @@ pub(crate) fn add<'f>(
 ) -> Hindrances {
     // A hidden error still stops its node. The exception is a hidden "too few brokers", whose count is uncertain until its cause is
     // fixed.
-    let counts = |one: &&Finding| !one.is_consequence() || one.is_error() && !one.counts_brokers;
+    let counts = |one: &&Finding| !one.is_consequence() || one.is_error() && !one.assessment.counts_brokers;
     let mut findings = fault::by_cluster(cx, found.filter(counts));
     let mut hindrances = Hindrances::default();
     for ((reported, (at, cluster)), wiring) in reported.iter_mut().zip(clusters.entries()).zip(wirings) {
@@ -72,24 +70,22 @@ pub(crate) fn add<'f>(
 
         add_hindrances(&mut hindrances, &roster, &faults);
 
-        let mut forecast = Forecast { size_fault, ..forecast(&roster, &faults, &reported.answers) };
+        let forecast = Forecast { size_fault, ..forecast(&roster, &faults, &reported.answers) };
         let verdict = forecast.fate.verdict();
         let obstacles =
             if verdict == ClusterVerdict::Unknown { Vec::new() } else { obstacles(&roster, &faults, &shown) };
         let (forms, voters) = (verdict.forms(), roster.voters());
         let summary = unmarked(&forecast.sentence()).into_owned();
-        let formation = Formation { forms, summary, voters, obstacles };
-        debug_assert_eq!(ClusterVerdict::of(&formation), verdict);
-        reported.formation = Some(formation);
+        reported.formation = Some(Formation { verdict, forms, summary, voters, obstacles });
+        reported.forecast = Some(forecast);
 
-        if cx.settings.detail >= Detail::Settings
-            && let Some((own, lines)) = tolerance::of(cx.model, cx.sources, cluster)
-        {
-            (reported.tolerance, forecast.tolerance) = (Some(own), lines);
-        }
-        // `report::Cluster` is part of the released API and cannot get a new field, so the first answer carries the forecast.
-        if let Some(first) = reported.answers.first_mut() {
-            first.of_cluster = Some(Box::new(forecast));
+        reported.is_named = roster.is_named();
+        reported.stage = roster.stage();
+        reported.inventory = roster.inventory();
+        reported.is_test_data = roster.nodes.iter().all(|node| cx.is_test_data(node.anchor));
+        reported.node_places = roster.nodes.iter().map(|node| cx.sources.origin(node.anchor)).collect();
+        if cx.settings.detail >= Detail::Settings {
+            reported.tolerance = tolerance::of(cx.model, cx.sources, cluster);
         }
     }
     hindrances
@@ -121,20 +117,13 @@ fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Fo
         newer_releases: newer_releases(roster),
         are_all_newer: roster.nodes.iter().all(|node| model::newer_release(node).is_some()),
         operator: roster.nodes.first().and_then(|node| manager_of_quorum(node)),
-        stage: roster.stage(),
-        inventory: roster.inventory(),
-        is_named: roster.is_named(),
-        is_test_data: roster.nodes.iter().all(|node| roster.cx.is_test_data(node.anchor)),
-        places: roster.nodes.iter().map(|node| roster.cx.sources.origin(node.anchor)).collect(),
         set_in_examples: unseen::set_in_examples(roster),
-        tolerance: Vec::new(),
-        id_origins: id_origins(roster),
     }
 }
 
 fn worst_size_fault(findings: &[&Finding]) -> Option<String> {
     let of_sizes = findings.iter().filter(|finding| finding.code == Code::KL401 && !finding.is_consequence());
-    of_sizes.min_by_key(|finding| Reverse(finding.current_severity()))?.size_fault.clone()
+    of_sizes.min_by_key(|finding| Reverse(finding.current_severity()))?.impact.size_fault.clone()
 }
 
 fn newer_releases(roster: &Roster<'_>) -> Vec<NewerRelease> {
@@ -150,7 +139,7 @@ fn newer_releases(roster: &Roster<'_>) -> Vec<NewerRelease> {
 /// The assumption shared by all errors that keep the cluster from forming, if there is one.
 fn condition_of_failure(fate: Fate, faults: &[Fault<'_>]) -> Vec<&'static str> {
     let errors = faults.iter().filter(|fault| fault.is_certain && fault.is_about_joining());
-    match *distinct(errors.map(|fault| fault.finding.condition)) {
+    match *distinct(errors.map(|fault| fault.finding.impact.condition)) {
         [Some(condition)] if matches!(fate, Fate::Fails | Fate::Partly | Fate::PartlyAtBest) => {
             vec![condition]
         }
@@ -175,21 +164,6 @@ fn unnamed_faults(roster: &Roster<'_>, faults: &[Fault<'_>]) -> Vec<(Code, Span)
     let findings = faults.iter().map(|fault| fault.finding);
     let unnamed = findings.filter(|finding| finding.nodes.is_empty() && finding.cluster.is_none());
     unnamed.map(|finding| (finding.code, roster.cx.sources.origin(finding.primary.span))).collect()
-}
-
-/// Where each node gets its cluster id from, by the node's name. Only collected if the report includes settings.
-fn id_origins(roster: &Roster<'_>) -> BTreeMap<String, (&'static str, Span)> {
-    let mut origins = BTreeMap::new();
-    for node in roster.nodes.iter().filter(|_| roster.cx.settings.detail >= Detail::Settings) {
-        if let Some(id) = node
-            .cluster_ids
-            .iter()
-            .find(|id| matches!(&id.value, IdValue::Known(text) if text.known().is_some()))
-        {
-            origins.insert(node.name.clone(), (cluster_ids::source(id).trim_start_matches("the "), id.span));
-        }
-    }
-    origins
 }
 
 /// The fate of the cluster and its reason. `None` if nothing keeps the cluster from working. Certain failures are considered first, so
@@ -318,6 +292,7 @@ fn obstacles(roster: &Roster<'_>, faults: &[Fault<'_>], shown: &HashSet<Code>) -
     let is_needed = |fault: &&Fault<'_>| {
         fault
             .finding
+            .assessment
             .hidden_by
             .first()
             .is_none_or(|cause| !listed.contains(cause) && (shown.contains(cause) || listed.is_empty()))

@@ -1,7 +1,7 @@
 //! Moves a finding from another view into the model of the run. It is printed first, because its advice may be for a node that
 //! only that view has.
 
-use crate::base::diagnostic::{Blamed, Diagnostic, HelpPart, layout};
+use crate::base::diagnostic::{Blamed, Diagnostic, HelpPart};
 use crate::base::finding::Blame;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
@@ -15,17 +15,15 @@ pub(crate) fn findings(mut found: Sink, from: &Loaded, into: &mut Loaded, settin
     odd_ones::find(&mut found, &from.model, &from.sources);
     let cx = Context::new(from, settings);
     let faults = merge::faults(&cx, found);
-    let declared = Vec::from_iter(
-        faults
-            .iter()
-            .map(|one| (one.first.own_harm.clone().filter(Damage::names_no_node), one.first.own_breaks)),
-    );
+    let declared = Vec::from_iter(faults.iter().map(|one| {
+        (one.first.impact.own_harm.clone().filter(Damage::names_no_node), one.first.impact.own_breaks)
+    }));
 
     let mut transfer = Transfer::new(from, into);
     let mut moved = Sink::new();
     for (printed, declared) in print::all(&cx, &Outside::default(), faults).into_iter().zip(declared) {
         let mut finding = transfer.finding(printed.diagnostic);
-        (finding.own_harm, finding.own_breaks) = declared;
+        (finding.impact.own_harm, finding.impact.own_breaks) = declared;
         moved.push(finding);
     }
     moved
@@ -65,7 +63,7 @@ impl<'m> Transfer<'m> {
             label.span = self.place(label.span);
         }
 
-        let mut parties = std::mem::take(&mut printed.help_layout.parties);
+        let mut parties = std::mem::take(&mut printed.parties);
         parties.move_places(|place| self.place(place));
 
         let (mut nodes, mut program) = (Vec::new(), None);
@@ -75,7 +73,7 @@ impl<'m> Transfer<'m> {
                 None => program = program.or(Some(name)),
             }
         }
-        let blame = printed.help_layout.blamed.as_deref().map(|blamed| Box::new(self.blame(blamed)));
+        let blame = printed.blamed.as_deref().map(|blamed| Box::new(self.blame(blamed)));
         let compared = printed
             .compared
             .iter()
@@ -85,17 +83,17 @@ impl<'m> Transfer<'m> {
         finding.compared = compared.collect();
         finding.cluster = self.cluster(&printed);
         finding.nodes = nodes;
-        finding.blame = blame;
+        finding.assessment.blame = blame;
         finding.parties = parties;
         finding.program = program.cloned();
-        finding.advice = layout::advice(&printed).into_iter().map(advice).collect();
+        finding.advice = printed.advice().into_iter().map(advice).collect();
         // The help already has it.
         finding.precaution = Some(Caution::NONE);
-        finding.effect = printed.effect;
-        finding.refused_by = printed.refused_by;
-        finding.refused_in = printed.refused_in;
-        finding.fingerprint_file = printed.fingerprint_file.map(|file| self.file(file));
-        finding.trail = printed.help_layout.trail.iter().map(|place| self.place(*place)).collect();
+        finding.impact.effect = printed.effect;
+        finding.impact.refused_by = printed.refused_by;
+        finding.impact.refused_in = printed.refused_in;
+        finding.identity.fingerprint_file = printed.identity.fingerprint_file.map(|file| self.file(file));
+        finding.trail = printed.trail.iter().map(|place| self.place(*place)).collect();
         finding.primary = printed.primary;
         finding.related = printed.related;
         finding.keys = printed.keys;

@@ -44,7 +44,7 @@ pub(super) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clust
 /// Appends to the help text of each warning why it is not an error, if its rule has given a reason.
 pub(super) fn explain_warnings(found: &mut [Finding]) {
     for finding in found.iter_mut().filter(|finding| finding.current_severity() == Severity::Warning) {
-        if let Some(reason) = finding.why_only_warning {
+        if let Some(reason) = finding.impact.why_only_warning {
             finding.advice.push(format!("This is only a warning, because {reason}.").into());
         }
     }
@@ -63,8 +63,8 @@ pub(super) fn assumes_no_more(finding: &Finding, cx: &Context<'_>, clusters: &Cl
 /// Whether doubts can lower this finding. The user's own rules are about what is written, KL903 is about the gaps themselves, a hint
 /// about tidiness needs no proof, and a guessed hint already states its assumption.
 fn is_weighed(finding: &Finding) -> bool {
-    let is_tidiness = finding.effect == Effect::Hygiene && !finding.is_serious();
-    let names_its_guess = finding.is_guessed && !finding.is_serious();
+    let is_tidiness = finding.impact.effect == Effect::Hygiene && !finding.is_serious();
+    let names_its_guess = finding.assessment.is_guessed && !finding.is_serious();
     finding.policy.is_none() && finding.code != Code::KL903 && !is_tidiness && !names_its_guess
 }
 
@@ -76,7 +76,7 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
     // If the assumption is wrong, the fix breaks what works. In a pasted text, even the files are a guess.
     if ceiling == Severity::Info || cx.is_picked(finding.primary.span.file) {
         finding.fixes.clear();
-        finding.is_guessed = finding.is_serious();
+        finding.assessment.is_guessed = finding.is_serious();
     }
     // With other files, the node may run, and then the fix changes it.
     if matches!(doubt.about, About::Placed | About::BuiltByHand | About::Replaced) {
@@ -155,17 +155,17 @@ fn rests_on(
         About::Example => provisional::may_be_left_to_fill_in(finding),
         // Compose and Kubernetes reject the file without looking at Kafka's settings.
         About::Placed | About::BuiltByHand | About::AllSettings(_)
-            if finding.refused_by == Some(RefusedBy::Compose) =>
+            if finding.impact.refused_by == Some(RefusedBy::Compose) =>
         {
             false
         }
-        About::AllSettings(_) if finding.refused_by == Some(RefusedBy::Kubernetes) => false,
+        About::AllSettings(_) if finding.impact.refused_by == Some(RefusedBy::Kubernetes) => false,
         About::Placed => true,
         About::BuiltByHand => !is_fault_of_property_files(finding, cx.model),
         About::Note => files_of(finding).len() < 2,
-        About::InUse => !finding.is_among_containers,
+        About::InUse => !finding.assessment.is_among_containers,
         About::OneCluster => finding.nodes.len() > 1 && !stops_in_any_cluster(finding, cx.model),
-        About::JoinedByVoter => !finding.holds_without_join,
+        About::JoinedByVoter => !finding.assessment.holds_without_join,
         About::Together => {
             !finding.nodes.is_empty()
                 || shows_cluster(finding, places.get_or_init(|| places_of(cx.model, clusters)))
@@ -173,7 +173,7 @@ fn rests_on(
         About::Merged(files) => files_of(finding).iter().filter(|file| files.contains(file)).count() > 1,
         About::AllSettings(program) => unset::is_needed(finding, *program, cx.model),
         About::WholeFile(node) => unset::is_needed(finding, Program::Node(*node), cx.model),
-        About::AllNodes { .. } => finding.counts_brokers,
+        About::AllNodes { .. } => finding.assessment.counts_brokers,
     }
 }
 
@@ -187,7 +187,7 @@ fn is_fault_of_property_files(finding: &Finding, model: &Model) -> bool {
 
     let needs_network =
         finding.broken_checks().contains(&FoundingCheck::ControllerPort) && finding.code != Code::KL117;
-    let is_about_settings = finding.is_founding() || finding.refused_by.is_some();
+    let is_about_settings = finding.is_founding() || finding.impact.refused_by.is_some();
     is_about_settings && !needs_network && finding.labels().all(|(label, _)| is_in_files(label.span))
 }
 
@@ -203,7 +203,7 @@ fn is_in_project(finding: &Finding, doubt: &Doubt, model: &Model, clusters: &Clu
 /// Whether the problem keeps containers of one deployment from starting. They run together, whichever clusters they belong to.
 fn stops_in_any_cluster(finding: &Finding, model: &Model) -> bool {
     let deployments = finding.nodes.iter().map(|at| Some(model.node(*at)?.process?.deployment));
-    finding.effect == Effect::RefusesStart && matches!(distinct(deployments)[..], [Some(_)])
+    finding.impact.effect == Effect::RefusesStart && matches!(distinct(deployments)[..], [Some(_)])
 }
 
 /// Whether the finding names the key, or points at the value that one of its nodes has for that key.
@@ -220,7 +220,7 @@ type Places = OnceCell<Vec<(ClusterRef, Span)>>;
 /// Whether some of the finding's evidence is in a node or a topic of its cluster.
 fn shows_cluster(finding: &Finding, places: &[(ClusterRef, Span)]) -> bool {
     let Some(cluster) = finding.cluster else { return false };
-    finding.counts_brokers
+    finding.assessment.counts_brokers
         || finding.labels().any(|(label, _)| {
             let end = places.partition_point(|(at, place)| {
                 (*at, place.file, place.start) <= (cluster, label.span.file, label.span.start)

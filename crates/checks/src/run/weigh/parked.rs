@@ -17,7 +17,7 @@ pub(crate) fn lower(found: &mut [Finding], cx: &Context<'_>) {
 
     for finding in found.iter_mut().filter(|finding| finding.is_serious()) {
         let is_theirs = !finding.nodes.is_empty() && finding.nodes.iter().all(|at| left_out.contains(at));
-        if is_theirs && finding.refused_by == Some(RefusedBy::Config) {
+        if is_theirs && finding.impact.refused_by == Some(RefusedBy::Config) {
             let is_serious =
                 finding.is_founding() && finding.nodes.iter().any(|at| is_scaled_by_variable(cx, *at));
             let (severity, name) =

@@ -103,7 +103,7 @@ fn shows_incomplete_base(finding: &Finding, model: &Model) -> bool {
     let Some(node) = finding.nodes.first().and_then(|at| model.node(*at)) else { return false };
     let is_assumed = |stage: &Stage| stage.kind == StageKind::Assumed && stage.basis != Basis::StageName;
     Stage::of(model, node).is_some_and(is_assumed)
-        && finding.effect == Effect::RefusesStart
+        && finding.impact.effect == Effect::RefusesStart
         && unset::is_needed(finding, Program::Node(node.at), model)
 }
 

@@ -13,7 +13,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 pub(crate) fn hide_repeats(found: &mut [Finding], of_change: &[Finding]) {
     for finding in found.iter_mut().filter(|finding| finding.code == Code::KL017) {
         if of_change.iter().any(|new| new.code == Code::KL974 && new.primary.span == finding.primary.span) {
-            finding.hidden_by.push(Code::KL974);
+            finding.assessment.hidden_by.push(Code::KL974);
         }
     }
 }

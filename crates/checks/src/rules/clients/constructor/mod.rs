@@ -260,7 +260,7 @@ fn diagnostic(
             finding = finding.related_value(setting.place(), "must be compatible with this setting");
         }
     }
-    finding.quiet = quiet;
+    finding.assessment.quiet = quiet;
     finding.help(check.help).severity(severity)
 }
 

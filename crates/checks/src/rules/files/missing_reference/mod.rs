@@ -86,7 +86,7 @@ fn put<'m>(
     }
     if finding.current_severity() > one.current_severity() {
         one.raise(finding.current_severity());
-        one = one.effect(finding.effect, finding.refused_by);
+        one = one.effect(finding.impact.effect, finding.impact.refused_by);
     }
     *known = one;
 }

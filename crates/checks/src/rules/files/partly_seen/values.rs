@@ -53,7 +53,7 @@ fn not_known(cx: &Context<'_>, node: &Node, first: &Setting, rest: &[&Setting]) 
 
     let mut finding = skipped(hole.unwrap_or(first.name.span()), message, advice).label("not known");
     finding.remedy = Some(Remedy::ForValues(advice));
-    finding.is_tolerated = all().all(|setting| supply::lacks_only_facts(node, setting));
+    finding.assessment.is_tolerated = all().all(|setting| supply::lacks_only_facts(node, setting));
     finding
 }
 
@@ -76,6 +76,6 @@ fn left_to_script(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 
     // A script is the usual way to give a node the address or the rack of its machine.
     let is_of_machine = |key| matches!(key, "advertised.listeners" | "listeners" | "broker.rack");
-    finding.is_tolerated = unknown().all(|setting| is_of_machine(setting.key()));
+    finding.assessment.is_tolerated = unknown().all(|setting| is_of_machine(setting.key()));
     Some(finding)
 }

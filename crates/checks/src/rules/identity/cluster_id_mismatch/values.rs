@@ -161,7 +161,7 @@ fn finding(by_id: &ById<'_>, expected: &[Occurrence<'_>], deviating: &[Occurrenc
     if let Some((node, other)) = first.node.zip(expected.iter().find_map(|one| one.node)) {
         finding = finding.summary(format!("{node} and {other} have different cluster ids"));
     }
-    finding.fingerprint_file = fingerprint_file(by_id);
+    finding.identity.fingerprint_file = fingerprint_file(by_id);
     Some(finding)
 }
 

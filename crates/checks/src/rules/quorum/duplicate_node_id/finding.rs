@@ -31,7 +31,7 @@ pub(super) fn report_duplicates(
     // Baselines know the finding by the node that the hosts alone would blame.
     let file = place_of_id(known).file;
     if file != finding.primary.span.file {
-        finding.fingerprint_file = Some(cx.sources.origin(place_of_id(known)).file);
+        finding.identity.fingerprint_file = Some(cx.sources.origin(place_of_id(known)).file);
     }
     finding = finding.node(known);
     for other in duplicates.iter().filter(|other| **other != known) {

@@ -39,7 +39,7 @@ pub(super) fn differ(cx: &Context<'_>, formatted: &[(&Node, &Text)]) -> Option<F
     // Baselines know it by the first two lists, whichever is wrong.
     let mut finding =
         Finding::at(Code::KL128, odd.text.slice(), message).label(label).node(first.nodes.first()?);
-    finding.fingerprint_file = Some(cx.sources.origin(second.text.place()).file);
+    finding.identity.fingerprint_file = Some(cx.sources.origin(second.text.place()).file);
 
     let finding = if rival.is_some() {
         let is_certain = usual.voters.len().min(odd.voters.len()) == 1 || usual.ids().is_disjoint(&odd.ids());

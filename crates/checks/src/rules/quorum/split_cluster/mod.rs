@@ -168,7 +168,7 @@ fn meant_as_one(cx: &Context<'_>, nodes: &[&Node], has_one_id: bool) -> Option<F
         setting.key()
     );
     let mut finding = Finding::at(Code::KL140, setting.place(), message);
-    finding.former_owner = series::first_numbered(cx, nodes);
+    finding.identity.former_owner = series::first_numbered(cx, nodes);
     Some(each_alone(cx, finding, nodes))
 }
 

@@ -52,8 +52,8 @@ fn compare(cx: &OneCluster<'_>) -> Sink {
         let Some(mismatch) = Mismatch::of(cx, list, reference) else { continue };
 
         let mut finding = finding(&mismatch, &agreeing);
-        finding.former_owner = former_owner(cx, &mismatch);
-        finding.differing_voters = mismatch.voter_ids();
+        finding.identity.former_owner = former_owner(cx, &mismatch);
+        finding.impact.differing_voters = mismatch.voter_ids();
         let finding = with_evidence(finding, &mismatch, &lists);
         out.push(with_help(cx, finding, &mismatch, controllers_agree));
     }

@@ -86,7 +86,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 }
                 _ => None,
             };
-            finding.own_harm = why.map(Damage::Unusable);
+            finding.impact.own_harm = why.map(Damage::Unusable);
             out.push(finding);
         }
     }

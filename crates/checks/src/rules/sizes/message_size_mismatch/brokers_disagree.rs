@@ -33,8 +33,9 @@ pub(super) fn is_cause(limits: &[BrokerLimit<'_>], compared: &Comparison<'_>) ->
 pub(super) fn blame(cause: &mut Finding, rejection: &mut Finding) {
     let blame = Blame { causes: vec![cause.primary.span], nodes: Vec::new(), labels: Vec::new() };
     rejection.advice.clone_from(&cause.advice);
-    rejection.blame = Some(Box::new(blame.clone()));
-    cause.blame = Some(Box::new(Blame { nodes: Vec::from_iter(cause.nodes.first().copied()), ..blame }));
+    rejection.assessment.blame = Some(Box::new(blame.clone()));
+    cause.assessment.blame =
+        Some(Box::new(Blame { nodes: Vec::from_iter(cause.nodes.first().copied()), ..blame }));
 }
 
 /// Dynamic values that even out the files only last as long as the cluster.
@@ -81,7 +82,7 @@ fn in_files(limits: &[BrokerLimit<'_>]) -> Option<Finding> {
     }
 
     let mut finding = finding(lowest, highest);
-    finding.size_fault = Some("the brokers have different message size limits".to_owned());
+    finding.impact.size_fault = Some("the brokers have different message size limits".to_owned());
     for BrokerLimit { node, bytes, setting } in limits.iter().filter(|limit| limit.node != lowest.node) {
         finding = finding.node(node);
         finding = match setting {
@@ -93,7 +94,7 @@ fn in_files(limits: &[BrokerLimit<'_>]) -> Option<Finding> {
     // The limit of a controller does not count.
     if lowest.node.roles().is_none() || highest.node.roles().is_none() {
         finding = finding.severity(Severity::Warning);
-        finding.why_only_warning = Some("the files do not show that both nodes are brokers");
+        finding.impact.why_only_warning = Some("the files do not show that both nodes are brokers");
     }
 
     if !limits.iter().all(|limit| has_room_for(limit.node, highest.bytes)) {

@@ -172,7 +172,7 @@ fn among_brokers(brokers: &[&Node], misplaced: &Misplaced<'_>) -> Option<(Findin
         .related_value(accepted.setting.place(), "the lower limit")
         .help("max.request.size is a producer setting, so it has no effect on a broker.");
     // Baselines know the finding by the higher limit, so only the blame moves.
-    finding.blame = is_lower_odd.then(|| Box::new(blame_lower(accepted)));
+    finding.assessment.blame = is_lower_odd.then(|| Box::new(blame_lower(accepted)));
     Some((finding.node(sent.node), sent.bytes))
 }
 

@@ -180,7 +180,7 @@ pub(super) fn hide_misplaced_limits(cx: &Context<'_>, found: &mut [Finding]) {
 
     for misplaced in found.iter_mut().filter(|one| one.code == Code::KL506) {
         if lines.contains(&cx.sources.line(misplaced.primary.span)) {
-            misplaced.hidden_by.push(Code::KL401);
+            misplaced.assessment.hidden_by.push(Code::KL401);
         }
     }
 }

@@ -84,11 +84,11 @@ impl<'m> Rejections<'m> {
     ) -> Finding {
         let producer = compared.producer;
         if producer.basis == Basis::Setting {
-            finding.why_only_warning = match in_files {
+            finding.impact.why_only_warning = match in_files {
                 Some(cap) => self.why_unproven(producer, cap),
                 None => Some("the saved state may be out of date"),
             };
-            if finding.why_only_warning.is_none() {
+            if finding.impact.why_only_warning.is_none() {
                 return finding.severity(Severity::Error);
             }
         }
@@ -161,7 +161,7 @@ impl<'m> Rejections<'m> {
         let to_raise = if producer.topics.is_empty() { all.highest.unwrap_or(cap) } else { cap };
         let mut finding = cap.show(to_raise.show(finding));
         let who = if cap.is_of_topic() { "a topic" } else { "Kafka" };
-        finding.size_fault = Some(format!("{who} rejects messages above {}", rough_size(bytes)));
+        finding.impact.size_fault = Some(format!("{who} rejects messages above {}", rough_size(bytes)));
         if let Some(inherited) = inherited {
             finding = inherited.show(finding);
         }

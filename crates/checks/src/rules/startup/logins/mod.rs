@@ -86,7 +86,7 @@ fn without_semicolon(channel: &Channel<'_>) -> Option<Finding> {
         .find(is_cut)
         .filter(|s| !s.value.as_str().ends_with(' '))?;
     let mut finding = malformed(channel, setting)?;
-    finding.refused_in = VersionSet::NONE;
+    finding.impact.refused_in = VersionSet::NONE;
     Some(finding.severity(Severity::Warning))
 }
 

@@ -117,7 +117,8 @@ fn of_client(
         if let Some((refusing, mut finding)) = judge(cx, scope, client.releases(), setting, providers) {
             // Whoever names a class that only newer releases have runs one of them.
             let has_it = client.releases().without(refusing);
-            finding.quiet |= setting.key().ends_with(".class") && has_it.meets(VersionSet::since((4, 0, 0)));
+            finding.assessment.quiet |=
+                setting.key().ends_with(".class") && has_it.meets(VersionSet::since((4, 0, 0)));
             out.extend(refusal_of_client(index, client, refusing, finding));
         }
     }

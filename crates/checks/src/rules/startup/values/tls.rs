@@ -90,7 +90,7 @@ pub(crate) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
 fn of_client(index: usize, client: &Client, setting: &Setting) -> Finding {
     let mut finding = identification(setting).effect(Effect::Misbehaves, None);
     finding.client = Some(index);
-    finding.quiet |= client.is_to_fill(setting.key());
+    finding.assessment.quiet |= client.is_to_fill(setting.key());
     finding
 }
 

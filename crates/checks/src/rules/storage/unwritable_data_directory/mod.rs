@@ -240,7 +240,7 @@ fn finding(same: &[Fault<'_>]) -> Option<Finding> {
         }
     }
     if matches!(first.kind, Kind::NewFolder | Kind::Folder) {
-        finding.not_in_old_baselines = further_hosts(same);
+        finding.identity.not_in_old_baselines = further_hosts(same);
     }
     Some(finding)
 }

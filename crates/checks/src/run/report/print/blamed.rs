@@ -5,7 +5,7 @@ use crate::base::prelude::*;
 
 /// The rule's own primary label stays as a related one, so that comments and baselines still know the finding.
 pub(super) fn move_label(cx: &Context<'_>, finding: &mut Finding) {
-    let Some(blame) = finding.blame.as_deref_mut() else { return };
+    let Some(blame) = finding.assessment.blame.as_deref_mut() else { return };
     let mut labels = std::mem::take(&mut blame.labels).into_iter();
     let Some(first) = labels.next() else { return };
 
@@ -16,7 +16,7 @@ pub(super) fn move_label(cx: &Context<'_>, finding: &mut Finding) {
     if !is_there(&finding.primary, first.span) {
         finding.related.retain(|label| !is_there(label, first.span));
         let old = std::mem::replace(&mut finding.primary, first);
-        finding.fingerprint_file.get_or_insert(cx.sources.origin(old.span).file);
+        finding.identity.fingerprint_file.get_or_insert(cx.sources.origin(old.span).file);
         finding.related.insert(0, old);
     }
 
@@ -25,7 +25,7 @@ pub(super) fn move_label(cx: &Context<'_>, finding: &mut Finding) {
 }
 
 pub(super) fn print(cx: &Context<'_>, finding: &Finding) -> Option<Box<Blamed>> {
-    let blame = finding.blame.as_deref()?;
+    let blame = finding.assessment.blame.as_deref()?;
     let nodes = blame.nodes.iter().filter_map(|at| Some(cx.model.node(*at)?.name.clone()));
     Some(Box::new(Blamed {
         causes: blame.causes.clone(),

@@ -19,7 +19,7 @@ impl<'m> Clients<'m> {
             callers.extend(self.0.get_or_init(|| Index::new(cx)).find(cx, finding).cloned());
         }
 
-        let home = finding.fingerprint_file.unwrap_or(cx.sources.origin(finding.primary.span).file);
+        let home = finding.identity.fingerprint_file.unwrap_or(cx.sources.origin(finding.primary.span).file);
         finding.parties.all.extend(callers.iter().filter_map(|caller| party(cx, caller, home)));
     }
 }

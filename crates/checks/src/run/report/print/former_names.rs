@@ -19,7 +19,7 @@ impl FormerNames {
     pub(super) fn owner(&self, cx: &Context<'_>, finding: &Finding) -> Option<(String, FileId)> {
         let node = cx.model.node(*finding.nodes.first()?)?;
         let process = cx.process_of(node)?;
-        let place = finding.fingerprint_file.unwrap_or(finding.primary.span.file);
+        let place = finding.identity.fingerprint_file.unwrap_or(finding.primary.span.file);
         if Inferred::of(cx.model).built_by_hand.contains(&node.process?) {
             let file = *node.mounted_files.first()?;
             let name = path::file_name(cx.sources.name(file)).trim_end_matches(".properties");

@@ -12,7 +12,7 @@ mod stage_names;
 mod to_change;
 
 use super::merge::{Fault, numbered_node};
-use crate::base::diagnostic::{AddedStages, Diagnostic, HelpLayout, Secrets, trace};
+use crate::base::diagnostic::{BaselineIdentity, Diagnostic, Markup, Secrets, trace};
 use crate::base::prelude::*;
 use crate::base::survey::Outside;
 use crate::run::variants;
@@ -64,7 +64,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -
         help::complete(cx, &mut fault, has_same_help, &earlier_nodes);
 
         let finding = &mut fault.first;
-        if finding.blame.is_some() || finding.is_founding() {
+        if finding.assessment.blame.is_some() || finding.is_founding() {
             host_variables.take_fixes(cx, finding);
         }
         match variants.first() {
@@ -88,8 +88,8 @@ pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -
                 variants::keep_off_shared_lines(cx, reach.as_ref(), &owners, finding);
             }
         }
-        if finding.former_owner.is_none() {
-            finding.former_owner = former_names.owner(cx, finding);
+        if finding.identity.former_owner.is_none() {
+            finding.identity.former_owner = former_names.owner(cx, finding);
         }
         let stage = stage_of(cx, finding).filter(|_| !finding.code.is_about_change());
         // Files saved from running nodes are copies, so editing them would change no node.
@@ -104,16 +104,18 @@ pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -
 
         clients.add_to(cx, finding);
         finding.parties.move_places(|place| cx.sources.origin(place));
-        let to_change =
-            finding.to_change.filter(|_| finding.blame.is_none()).map(|place| cx.sources.origin(place));
+        let to_change = finding
+            .to_change
+            .filter(|_| finding.assessment.blame.is_none())
+            .map(|place| cx.sources.origin(place));
 
         let stages = stage_names(cx, finding, &variants);
         let repeats = repeats_on_hosts(cx, finding);
-        finding.not_in_baselines.extend(repeats);
+        finding.identity.not_in_baselines.extend(repeats);
         let mut diagnostic = diagnostic(cx, fault);
-        diagnostic.help_layout.stages = stages;
-        diagnostic.help_layout.is_in_proven_plain_start = stage.is_some_and(is_proven_plain_start);
-        diagnostic.help_layout.added_stages =
+        diagnostic.identity.stages = stages;
+        diagnostic.identity.is_in_proven_plain_start = stage.is_some_and(is_proven_plain_start);
+        diagnostic.identity.added_stages =
             stage.map(|stage| with_added_stages.for_finding_in(cx, stage)).unwrap_or_default();
         trace::add_variables(&mut diagnostic, cx.sources);
         trace::to_origins(&mut diagnostic, cx.sources, &secrets);
@@ -174,44 +176,27 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
     let brokers = cluster.map_or(0, |cluster| cx.nodes(cluster).filter(|node| node.is_broker()).count());
 
     Diagnostic {
-        has_no_owner,
         code: finding.code,
         severity: finding.current_severity(),
-        effect: finding.effect,
-        refused_by: finding.refused_by,
-        refused_in: finding.refused_in,
-        quiet: finding.quiet,
+        effect: finding.impact.effect,
+        refused_by: finding.impact.refused_by,
+        refused_in: finding.impact.refused_in,
         message,
         help,
-        help_layout: HelpLayout {
-            parts,
-            marked: HashMap::default(),
-            trail: finding.trail,
-            remedy: finding.remedy,
-            options: finding
-                .options
-                .into_iter()
-                .chain(finding.only_in.map(|_| ProgramOption::KafkaVersion))
-                .collect(),
-            is_fix_withheld: false,
-            blamed,
-            former_owner: finding.former_owner,
-            not_in_baselines: names_of(&finding.not_in_baselines),
-            not_in_old_baselines: names_of(&finding.not_in_old_baselines),
-            brokers,
-            is_hint_in_old_baselines: finding.is_hint_in_old_baselines,
-            is_worsened: finding.is_worsened,
-            former_key: None,
-            in_other_stages: Vec::new(),
-            stages: None,
-            is_in_proven_plain_start: false,
-            added_stages: AddedStages::default(),
-            parties: finding.parties,
-            series: None,
-            split_from: None,
-            found_at: None,
-            notes: Vec::new(),
-        },
+        markup: Markup::new(parts),
+        trail: finding.trail,
+        remedy: finding.remedy,
+        mentioned_options: finding
+            .options
+            .into_iter()
+            .chain(finding.assessment.only_in.map(|_| ProgramOption::KafkaVersion))
+            .collect(),
+        is_fix_withheld: false,
+        blamed,
+        notes: Vec::new(),
+        is_worsened: finding.assessment.is_worsened,
+        in_other_stages: Vec::new(),
+        parties: finding.parties,
         primary: finding.primary,
         related: finding.related,
         cluster: finding.cluster,
@@ -223,8 +208,16 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
         policy: finding.policy,
         fixes: finding.fixes,
         fingerprint: 0,
-        former_fingerprint: None,
-        fingerprint_file: finding.fingerprint_file,
+        identity: BaselineIdentity {
+            fingerprint_file: finding.identity.fingerprint_file,
+            has_no_owner,
+            not_in_baselines: names_of(&finding.identity.not_in_baselines),
+            brokers,
+            former_owner: finding.identity.former_owner,
+            not_in_old_baselines: names_of(&finding.identity.not_in_old_baselines),
+            is_hint_in_old_baselines: finding.identity.is_hint_in_old_baselines,
+            ..BaselineIdentity::default()
+        },
         deletion: finding.deletion,
     }
 }

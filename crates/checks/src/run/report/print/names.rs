@@ -7,7 +7,7 @@ use model::mention::{Mention, names_in, renamed, unmarked};
 /// The message for the finding's own node.
 pub(super) fn message(finding: &Finding) -> String {
     let message = finding.message.print();
-    let Some(releases) = finding.only_in else { return message.to_owned() };
+    let Some(releases) = finding.assessment.only_in else { return message.to_owned() };
     format!(
         "{message} (this fails on Kafka {}; if you run another release, pass --kafka-version)",
         releases.describe()

@@ -119,7 +119,7 @@ impl Twins {
         let fingerprints = HashMap::from_iter(findings.iter().map(|one| (as_twin(one), one.fingerprint)));
         for finding in findings {
             let of_twin = self.0.get(&as_twin(finding)).and_then(|twin| fingerprints.get(twin));
-            finding.former_fingerprint = finding.former_fingerprint.or(of_twin.copied());
+            finding.identity.former_fingerprint = finding.identity.former_fingerprint.or(of_twin.copied());
         }
     }
 }
@@ -148,15 +148,15 @@ pub(crate) fn once(all: Vec<Printed<'_>>, model: &Model) -> (Vec<Diagnostic>, Tw
         // Baselines know that of the first project in the alphabet.
         if is_other_stage {
             let new = diagnostic.nodes.iter().filter(|node| !first.nodes.contains(node));
-            first.help_layout.in_other_stages.extend(new.cloned());
+            first.in_other_stages.extend(new.cloned());
             first.compared.append(&mut diagnostic.compared);
         } else if variants.is_empty() && unmarked(&diagnostic.message) < unmarked(&first.message) {
             mem::swap(first, &mut diagnostic);
         }
-        first.help_layout.absorb(&mut diagnostic.help_layout);
+        first.absorb(&mut diagnostic);
         diagnostic.nodes.iter().for_each(|node| first.add_node(node));
         // Only the label of a values file or an overlay leads to a value from a whole file.
-        let names_variant = |span: Span| span.end == 0 && first.help_layout.trail.contains(&span);
+        let names_variant = |span: Span| span.end == 0 && first.trail.contains(&span);
         first.related.retain(|label| !names_variant(label.span) || diagnostic.related.contains(label));
         known.extend(variants);
     }

@@ -88,6 +88,6 @@ fn stored_name(stage: &Stage) -> &str {
 /// The path from the file of a finding to the file of a variant.
 fn way_to(cx: &Context<'_>, variant: &Variant, finding: &Finding) -> String {
     let whole = |file| path::join(&cx.settings.path_base.working_directory, cx.sources.name(file));
-    let home = finding.fingerprint_file.unwrap_or(cx.sources.origin(finding.primary.span).file);
+    let home = finding.identity.fingerprint_file.unwrap_or(cx.sources.origin(finding.primary.span).file);
     path::relative(&whole(variant.file), path::parent(&whole(home)))
 }

@@ -10,7 +10,7 @@ pub(super) fn mark(finding: &mut Diagnostic, place: Option<Span>) {
 
     let new = finding.related.remove(position);
     let old = std::mem::replace(&mut finding.primary, new);
-    finding.help_layout.found_at = Some(old.span);
+    finding.identity.found_at = Some(old.span);
     finding.related.insert(0, old);
 }
 

@@ -29,7 +29,6 @@ pub(crate) fn of_tool(message: &str, sources: &Sources, inputs: &[FileId]) -> St
 }
 
 /// Masks the lines of a log. The files may belong to the program that wrote it, or not.
-#[doc(hidden)]
 #[derive(Debug)]
 pub struct LogMask(FileWords);
 

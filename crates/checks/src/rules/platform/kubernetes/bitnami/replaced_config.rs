@@ -33,7 +33,7 @@ fn point_at_config(cx: &Context<'_>, finding: &mut Finding) -> Option<()> {
         .help("Kafka cannot start without the roles, listeners and voters that the chart would write.")
         .advise(advice);
 
-    finding.fingerprint_file.get_or_insert(finding.primary.span.file);
+    finding.identity.fingerprint_file.get_or_insert(finding.primary.span.file);
     (finding.message, finding.primary, finding.advice) =
         (reworded.message, reworded.primary, reworded.advice);
     Some(())

@@ -470,6 +470,6 @@ fn ephemeral(cx: &Context<'_>, cluster: &StrimziCluster, pool: &Pool, pools: &[&
             .keeps_data()
             .key("storage");
     let mut finding = Purpose::of_node(cx, cx.model.node(cluster.node)?).grade(finding);
-    finding.is_hint_in_old_baselines = true;
+    finding.identity.is_hint_in_old_baselines = true;
     Some(finding)
 }

@@ -1,0 +1,77 @@
+//! How certain a finding is, and how it relates to the other findings.
+
+use super::{Blame, Finding};
+use crate::base::diagnostic::Code;
+use knowledge::kafka::version::VersionSet;
+use model::NodeRef;
+use reading::source::Span;
+
+/// What the passes listed in `run/assess.rs` conclude about a finding. A rule only sets a field if it knows better than the pass.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Assessment {
+    /// Whether the finding counts for the verdicts on its nodes but is not shown, because only unlikely releases reject the
+    /// configuration.
+    pub(crate) quiet: bool,
+    /// The Kafka releases that have the problem, if the node may also run others.
+    pub(crate) only_in: Option<VersionSet>,
+    /// The rules of the findings that cause this one. This finding is not reported if one of those rules is selected.
+    pub(crate) hidden_by: Vec<Code>,
+    /// Whether this finding never hides another one, whatever `hidden-by` on the rule pages says.
+    pub(crate) hides_nothing: bool,
+    /// Whether the rule already points at the cause, so that `run/blame/` leaves this finding alone.
+    pub(crate) knows_cause: bool,
+    /// The wrong values that cause this finding, as `run/blame/` has identified them.
+    pub(crate) blame: Option<Box<Blame>>,
+    /// Whether the finding depends on the number of brokers.
+    pub(crate) counts_brokers: bool,
+    /// For KL903: whether the gap does not matter, or the user cannot close it. The finding then stays a hint with `--strict`.
+    pub(crate) is_tolerated: bool,
+    /// Whether the finding depends on a guess, and would otherwise be an error or a warning. It leaves open whether the cluster forms.
+    pub(crate) is_guessed: bool,
+    /// Whether the containers have this problem even without the property files that may be unused.
+    pub(crate) is_among_containers: bool,
+    /// Whether the problem remains if the nodes that were grouped by a guess are separate clusters.
+    pub(crate) holds_without_join: bool,
+    /// Whether the change has made this problem, or the verdict on its cluster, worse. See `run/worsened.rs`.
+    pub(crate) is_worsened: bool,
+}
+
+impl Finding {
+    /// Marks a KL903 finding as a gap that stays a hint with `--strict`.
+    pub(crate) fn tolerated(mut self) -> Finding {
+        self.assessment.is_tolerated = true;
+        self
+    }
+
+    /// Whether `--strict` turns this finding into an error.
+    pub(crate) fn fails_strict(&self) -> bool {
+        self.code == Code::KL903 && !self.assessment.is_tolerated
+    }
+
+    /// Keeps this finding from hiding others, whatever `hidden-by` on the rule pages says.
+    pub(crate) fn hiding_nothing(mut self) -> Finding {
+        self.assessment.hides_nothing = true;
+        self
+    }
+
+    /// Whether the finding only follows from another finding, regardless of which rules the user has selected.
+    pub(crate) fn is_consequence(&self) -> bool {
+        !self.assessment.hidden_by.is_empty()
+    }
+
+    /// Keeps `run/blame/` from changing the label and the advice, whatever the other nodes of the cluster have.
+    pub(crate) fn knows_cause(mut self) -> Finding {
+        self.assessment.knows_cause = true;
+        self
+    }
+
+    /// The spans of the mistakes that this finding is blamed on.
+    pub(crate) fn causes(&self) -> &[Span] {
+        self.assessment.blame.as_ref().map_or(&[], |blame| &blame.causes)
+    }
+
+    /// The nodes that need to be changed: those that the finding is blamed on, or else those at fault.
+    pub(crate) fn culprits(&self) -> Vec<NodeRef> {
+        self.assessment.blame.as_ref().map_or_else(|| self.at_fault().collect(), |blame| blame.nodes.clone())
+    }
+}

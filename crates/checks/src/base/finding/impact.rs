@@ -1,0 +1,159 @@
+//! What the problem of a finding does to its nodes and its cluster.
+
+use super::{Correction, Damage, Finding, Meant};
+use crate::base::diagnostic::traits::{FoundingCheck, Harm};
+use crate::base::diagnostic::{Effect, Meta, RefusedBy};
+use knowledge::kafka::version::VersionSet;
+use model::Node;
+use model::connections::audience::Audience;
+use reading::source::Span;
+
+/// The consequences of a problem. They start as those on the rule's page, and the rule refines them.
+///
+/// Fields without a comment mean the same as in `Diagnostic`.
+#[derive(Debug, Clone)]
+pub(crate) struct FindingImpact {
+    pub(crate) effect: Effect,
+    pub(crate) refused_by: Option<RefusedBy>,
+    pub(crate) refused_in: VersionSet,
+    /// Overrides the `harm` on the rule's page.
+    pub(crate) own_harm: Option<Damage>,
+    /// Overrides the `breaks` on the rule's page.
+    pub(crate) own_breaks: Option<&'static [FoundingCheck]>,
+    /// What the finding assumes although it is an error, as a clause for the verdict: `the nodes share one file system`.
+    pub(crate) condition: Option<&'static str>,
+    /// The effect of mismatched size limits, as a clause for the verdict.
+    pub(crate) size_fault: Option<String>,
+    /// The problem in a few words, for the verdict and the results of the six checks.
+    pub(crate) summary: Option<String>,
+    /// Why the finding is not an error, as a clause to follow "because". It is added to the help text if the finding ends up as a
+    /// warning.
+    pub(crate) why_only_warning: Option<&'static str>,
+    /// What Kafka misreads because of this problem. Other findings about the misread settings are consequences of this one.
+    pub(crate) garbles: Option<Garbled>,
+    /// What correcting the line would do, if the rule knows that.
+    pub(crate) correction: Option<Correction>,
+    /// For a voter list that differs from the others: the ids of the voters in which it differs.
+    pub(crate) differing_voters: Vec<i32>,
+}
+
+impl FindingImpact {
+    pub(super) fn of_page(page: &Meta) -> FindingImpact {
+        FindingImpact {
+            effect: page.effect,
+            refused_by: page.refused_by,
+            refused_in: VersionSet::NONE,
+            own_harm: None,
+            own_breaks: None,
+            condition: None,
+            size_fault: None,
+            summary: None,
+            why_only_warning: None,
+            garbles: None,
+            correction: None,
+            differing_voters: Vec::new(),
+        }
+    }
+}
+
+/// What a syntax mistake makes unreadable.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Garbled {
+    /// One wrong character makes the values of the finding's keys invalid.
+    Values,
+    /// The line at this span is joined to the next, or cut short. That affects the finding's keys, and everything else on the line.
+    Line(Span),
+}
+
+impl Finding {
+    /// Sets the effect of this finding, and what rejects the configuration.
+    pub(crate) fn effect(mut self, effect: Effect, refused_by: Option<RefusedBy>) -> Finding {
+        self.impact.effect = effect;
+        self.impact.refused_by = refused_by;
+        self
+    }
+
+    /// Sets what the problem does to its cluster, instead of the `harm` on the rule's page.
+    pub(crate) fn harm(mut self, harm: impl Into<Damage>) -> Finding {
+        self.impact.own_harm = Some(harm.into());
+        self
+    }
+
+    /// What the problem does to its cluster. If the finding has another effect than the rule's page, the harm follows from that effect.
+    pub(crate) fn damage(&self) -> Damage {
+        if let Some(own) = &self.impact.own_harm {
+            return own.clone();
+        }
+        let page = self.code.meta();
+        // Mismatched message sizes do not keep a node from joining.
+        let is_about_forming = self.broken_checks().iter().any(|check| *check != FoundingCheck::MessageSizes);
+        Damage::Like(match self.impact.effect {
+            effect if effect == page.effect && page.harm != Harm::None => page.harm,
+            Effect::RefusesStart => Harm::StopsNode,
+            Effect::CannotJoin => Harm::Unclear,
+            _ if is_about_forming => Harm::Unclear,
+            _ if page.harm.lets_nodes_run() => page.harm,
+            _ => Harm::None,
+        })
+    }
+
+    /// Sets which of the six checks the problem breaks, instead of the `breaks` on the rule's page.
+    pub(crate) fn breaks(mut self, checks: &'static [FoundingCheck]) -> Finding {
+        self.impact.own_breaks = Some(checks);
+        self
+    }
+
+    /// Records that `node` cannot open `port`. If that is its controller port, the finding breaks the check of the controller port.
+    pub(crate) fn takes_port(self, node: &Node, port: Option<u16>) -> Finding {
+        let listeners = node.controller_listeners().filter(|_| node.is_controller() && port.is_some());
+        let is_of_quorum = listeners.iter().flatten().any(|listener| listener.port() == port);
+        if is_of_quorum { self.breaks(&[FoundingCheck::ControllerPort]) } else { self }
+    }
+
+    /// Which of the six checks this finding breaks.
+    pub(crate) fn broken_checks(&self) -> &'static [FoundingCheck] {
+        self.impact.own_breaks.unwrap_or(self.code.meta().breaks)
+    }
+
+    /// Whether the finding breaks one of the six checks.
+    pub(crate) fn is_founding(&self) -> bool {
+        !self.broken_checks().is_empty()
+    }
+
+    /// Sets a short description of the problem. Secrets are not masked in it, so it may contain names and numbers, but no other values.
+    pub(crate) fn summary(mut self, summary: String) -> Finding {
+        self.impact.summary = Some(summary);
+        self
+    }
+
+    /// Records what the line was meant to set. If those values are in effect anyway, `run/stakes.rs` turns a warning into a hint.
+    pub(crate) fn meant(mut self, settings: impl IntoIterator<Item = Meant>) -> Finding {
+        self.impact.correction = Some(Correction::Sets(Vec::from_iter(settings)));
+        self
+    }
+
+    /// Records which listeners advertise the wrong address, and for which clients that address still works.
+    pub(crate) fn advertised(mut self, listeners: &[&str], works_for: Audience) -> Finding {
+        let listeners = listeners.iter().map(|name| (*name).to_owned()).collect();
+        self.impact.correction = Some(Correction::Advertises { listeners, works_for });
+        self
+    }
+
+    /// If `is_idle`, records that nothing in this setup depends on the line, and why. `run/stakes.rs` then turns a warning into a hint.
+    pub(crate) fn idle_if(mut self, is_idle: bool, reason: &'static str) -> Finding {
+        if is_idle {
+            self.impact.correction = Some(Correction::Idle(reason));
+        }
+        self
+    }
+
+    /// Marks the finding as a typo: one wrong character makes the values of its keys invalid.
+    pub(crate) fn typo(mut self) -> Finding {
+        self.impact.garbles = Some(Garbled::Values);
+        self
+    }
+
+    pub(crate) fn is_typo(&self) -> bool {
+        self.impact.garbles == Some(Garbled::Values)
+    }
+}
