@@ -28,7 +28,7 @@ pub struct Forecast {
     /// What must also be true for this fate, and is in no file: `all nodes were formatted with one id`.
     pub conditions: Vec<&'static str>,
     /// A single node starts, while several form a cluster.
-    pub is_single_node: bool,
+    pub(crate) is_single_node: bool,
     /// Its brokers have no KRaft quorum, whatever else is wrong with them.
     pub uses_zookeeper: bool,
     /// The image of one of its nodes can no longer be pulled, whatever else is wrong or unknown.
@@ -191,7 +191,7 @@ impl Forecast {
     }
 
     /// All of it, for a reader who sees nothing else.
-    pub fn sentence(&self) -> String {
+    pub(crate) fn sentence(&self) -> String {
         let subject = match self.fate {
             Fate::NodesDoNotStart | Fate::NodesDoNotJoin => "The nodes in these files".to_owned(),
             Fate::Unknown => format!("{CANNOT_TELL}this cluster"),

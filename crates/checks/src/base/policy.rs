@@ -102,7 +102,7 @@ impl Demand {
     }
 
     /// Is `value` what it must be?
-    pub fn is_met_by(&self, value: &str) -> bool {
+    pub(crate) fn is_met_by(&self, value: &str) -> bool {
         let (how, wanted) = match self {
             Demand::Matches(regex) => return regex.is_match(value),
             Demand::NotMatches(regex) => return !regex.is_match(value),

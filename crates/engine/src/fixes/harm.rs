@@ -11,7 +11,6 @@ use reading::hash::{HashMap, HashSet};
 
 /// How fixes make things worse. It is displayed as a phrase that follows "it would".
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Harm {
     /// They bring a finding of this rule.
     Finding(Code),

@@ -80,7 +80,7 @@ struct Known {
     /// Empty if the project had only one way to start. An entry without it hides its finding in any stage.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     stages: Option<BTreeSet<String>>,
-    /// The stages that earlier releases did not check were checked too, so `stages` is complete.
+    /// `stages` is complete. An entry without it may lack the [added stages](super::AddedStages).
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     all_stages_checked: bool,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
@@ -153,7 +153,8 @@ impl Known {
         is_as_severe && new <= usize::from(is_revealed) && self.has_nodes_of(finding)
     }
 
-    /// Earlier releases lowered a finding that only the base had, because an overlay corrected it. The user's files are no worse.
+    /// An entry without `all_stages_checked` has a lower severity for a finding that only the base had, if an overlay corrected it.
+    /// The user's files are no worse.
     fn was_lowered_in_base(&self, finding: &Diagnostic) -> bool {
         let added = &finding.identity.added_stages;
         let is_only_in = |name: &str| self.stages.as_ref().is_some_and(|stages| stages.iter().eq([name]));

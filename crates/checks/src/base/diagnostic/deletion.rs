@@ -15,7 +15,6 @@ pub fn real_name(file: &File) -> &str {
 
 /// Something that only the earlier files have. A line in a list accepts that, in place of a comment.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Deletion {
     /// The path of that list, which may not exist yet.
     pub list: String,

@@ -68,7 +68,7 @@ impl Fingerprints {
         }
     }
 
-    /// A stage that an earlier release did not check may have the same problem with other values, and take its number. So a baseline
+    /// A stage that an older baseline does not cover may have the same problem with other values, and take its number. So a baseline
     /// also knows each of these findings by the fingerprint of the first.
     fn share_between_stages(&mut self, d: &mut Diagnostic, base: u64) {
         if d.identity.added_stages.has_any && d.identity.former_key.is_none() {

@@ -64,7 +64,7 @@ impl<'m> Transition<'m> {
     }
 
     /// Do several voters find each other by the addresses in the log of a dynamic quorum?
-    pub fn has_voters_in_log(self) -> bool {
+    pub(crate) fn has_voters_in_log(self) -> bool {
         let controllers: Vec<&Node> = self.earlier().filter(|old| old.is_controller()).collect();
         let count: usize = controllers.iter().map(|old| copies(&self.before.model, old)).sum();
         count > 1 && controllers.iter().all(|old| bootstrap_servers(old).is_some())

@@ -32,7 +32,7 @@ pub(super) fn is_proven_plain_start(stage: &Stage) -> bool {
     is_plain_start(stored_name(stage)) && stage.basis <= Basis::Command
 }
 
-/// The projects with a stage that earlier releases did not check, each by its first stage.
+/// The projects with a stage that older baselines do not cover, each by its first stage.
 pub(super) struct ProjectsWithAddedStages(HashSet<DeploymentRef>);
 
 impl ProjectsWithAddedStages {
@@ -52,7 +52,7 @@ impl ProjectsWithAddedStages {
     }
 }
 
-/// Earlier releases did not check an assumed stage, nor one whose overlay is in a sibling folder and in no command.
+/// Older baselines cover neither an assumed stage, nor one whose overlay is in a sibling folder and in no command.
 fn is_added(cx: &Context<'_>, stage: &Stage) -> bool {
     stage.kind == StageKind::Assumed || stage.basis.is_guess() && has_overlay_in_sibling_folder(cx, stage)
 }
