@@ -12,7 +12,6 @@ use crate::names::Names;
 use crate::output;
 use crate::output::show::Wanted;
 use engine::cluster::Model;
-use engine::cluster::stage::Stages;
 use engine::report::{Node, Report};
 use engine::rules::join_names;
 use engine::settings::Detail;
@@ -64,7 +63,7 @@ fn meant_by(name: &str, report: &Report, model: &Model) -> Result<HashSet<String
     let nodes = || report.nodes();
     let is_name = nodes().any(|n| n.name == name);
     let has_plain_name =
-        |node: &str| Stages::of(model).plain_name(node).is_some_and(|plain| glob.matches(&plain));
+        |node: &str| model.compose.stages.plain_name(node).is_some_and(|plain| glob.matches(&plain));
     let pods =
         model.nodes.iter().filter(|node| model.workload_name(node) == name || has_plain_name(&node.name));
     let mut others: HashSet<String> = pods.map(|node| node.name.clone()).collect();
@@ -76,7 +75,7 @@ fn meant_by(name: &str, report: &Report, model: &Model) -> Result<HashSet<String
     }
     let is_meant = |n: &Node| {
         if is_name {
-            n.name == name || Stages::of(model).plain_name(&n.name).as_deref() == Some(name)
+            n.name == name || model.compose.stages.plain_name(&n.name).as_deref() == Some(name)
         } else {
             glob.matches(&n.name) || others.contains(&n.name)
         }

@@ -34,7 +34,7 @@ pub(crate) fn of_nodes(nodes: &[&Node], model: &Model, sources: &Sources) -> BTr
         }
     }
 
-    for content in inputs(nodes, model) {
+    for content in inputs(nodes) {
         match content {
             Content::Values(values) => read.extend(values.iter().flat_map(files_of)),
             Content::Text(text) => read.extend(files_of(text)),
@@ -64,8 +64,8 @@ fn files_of(value: &Text) -> impl Iterator<Item = FileId> {
 }
 
 /// All else that a plan compares. What nodes share comes once.
-fn inputs<'m>(nodes: &[&Node], model: &'m Model) -> Vec<&'m Content> {
-    let mut open: Vec<&Parts> = nodes.iter().filter_map(|node| model.inputs.nodes.get(&node.at)).collect();
+fn inputs<'m>(nodes: &[&'m Node]) -> Vec<&'m Content> {
+    let mut open: Vec<&Parts> = nodes.iter().map(|node| &node.inputs).collect();
     let (mut all, mut seen) = (Vec::new(), HashSet::default());
     while let Some(parts) = open.pop() {
         for part in parts.values() {

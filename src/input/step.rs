@@ -3,7 +3,7 @@
 use super::Input;
 use super::pasted::Texts;
 use crate::plan;
-use engine::cluster::stage::{ReplacedValues, Stages};
+use engine::cluster::stage::ReplacedValues;
 use engine::rules::Revision;
 use engine::rules::rollout::has_data_at_stake;
 use engine::settings::{self, Settings};
@@ -37,7 +37,7 @@ pub(super) fn with_plain_starts(
     files: &dyn Files,
     roots: &[String],
 ) -> Option<(Revision, Settings)> {
-    if Stages::of(&before.model).replaced_values == ReplacedValues::None {
+    if before.model.compose.stages.replaced_values == ReplacedValues::None {
         return None;
     }
     let mut settings = settings::with_plain_starts(&input.settings);

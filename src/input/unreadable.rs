@@ -15,7 +15,6 @@ use super::{Given, Input, node_files};
 use crate::failure::Failure;
 use crate::output::count;
 use engine::cluster::Model;
-use engine::cluster::applied::Applied;
 use engine::rules::save_state::quoted;
 use reading::by_name;
 use reading::source::{
@@ -141,7 +140,7 @@ impl Input {
         let base = &self.settings.path_base;
         let is_for_nodes = |name: &String| {
             of_nodes.contains(name)
-                || Applied::of(model).searched.get(name).is_some_and(|one| !one.lines.is_empty())
+                || model.applied.searched.get(name).is_some_and(|one| !one.lines.is_empty())
         };
         !by_name::is_application_code(&base.path(&file.name))
             || is_for_nodes(&file.name)

@@ -8,7 +8,7 @@ use super::context::{self, Context, Form};
 use super::cursor::{Cursor, configures};
 use super::editor::{Editor, Texts};
 use crate::output::key;
-use engine::cluster::{DocumentKind, Model, Node, image_facts};
+use engine::cluster::{DocumentKind, Model, Node};
 use engine::diagnostic::{Secrets, mask};
 use engine::image::{Facts, style};
 use engine::kafka::catalog::{self, Def, Scope, Type};
@@ -130,7 +130,7 @@ impl Place<'_> {
 
     /// The variables of an unknown image are named as those of Apache's.
     fn image(&self) -> &'static Facts {
-        self.node.map(image_facts).filter(|image| !image.is_unknown()).unwrap_or(style::usual())
+        self.node.map(|node| node.image_facts).filter(|image| !image.is_unknown()).unwrap_or(style::usual())
     }
 
     /// The newest definition of a key that one of the releases has.

@@ -69,7 +69,7 @@ impl<'r> Ties<'r> {
                 others.extend(all.map(Iterator::collect));
             } else {
                 let nodes = cluster.nodes.iter().map(|node| files(&node.files, &[]));
-                let doubts = cluster.doubts.iter().map(|doubt| name(doubt.span));
+                let doubts = cluster.doubts.iter().filter_map(|doubt| doubt.place).map(name);
                 groups.push(nodes.chain(all).flatten().chain(doubts).collect());
             }
         }

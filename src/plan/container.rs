@@ -10,7 +10,6 @@ use super::project;
 use super::side::Side;
 use engine::cluster::inputs::Takes;
 use engine::cluster::storage::disks::Disk;
-use engine::cluster::storage::locate::dir_at;
 use engine::cluster::storage::partly_known::{self, PartlyKnown, with_variable_names};
 use engine::cluster::{Node, Process};
 use engine::effective::Value;
@@ -64,8 +63,7 @@ fn compare_parts(pair: &mut Pair<'_, '_>) {
 /// Where a mounted file comes from does not matter if the inputs have its content.
 fn is_only_content(pair: &Pair<'_, '_>, subject: &Subject, was: &Value, is: &Value) -> bool {
     let is_known = |side: Side<'_, '_>, value: &Value| {
-        *value == Value::Unset
-            || side.inputs().is_some_and(|inputs| inputs.contains_key(&subject.to_string()))
+        *value == Value::Unset || side.node.inputs.contains_key(&subject.to_string())
     };
     let has_same_mode =
         was.text().zip(is.text()).is_none_or(|(was, is)| was.ends_with(":ro") == is.ends_with(":ro"));
@@ -196,7 +194,7 @@ fn mounts_with_data<'r>(side: Side<'_, 'r>) -> Vec<&'r str> {
 fn disk_behind(side: Side<'_, '_>, mount: &Mount) -> Disk {
     let mut dirs = side.model().data_dirs(side.node).into_iter();
     let own = dirs.find(|dir| dir.mount.is_some_and(|of_dir| std::ptr::eq(of_dir, mount)));
-    own.unwrap_or_else(|| dir_at(side.model(), side.node, mount.path())).disk
+    own.unwrap_or_else(|| side.model().dir_at(side.node, mount.path())).disk
 }
 
 /// `127.0.0.1:19092:9092`

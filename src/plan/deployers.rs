@@ -6,7 +6,7 @@ use super::difference::Difference;
 use super::parts::Comparison;
 use super::reviews::Reviews;
 use super::side::Snapshot;
-use engine::cluster::applied::{Applied, DEPLOYING_COMMANDS, DEPLOYING_VARIABLES};
+use engine::cluster::applied::{DEPLOYING_COMMANDS, DEPLOYING_VARIABLES};
 use engine::cluster::inputs::Content;
 use reading::hash::HashMap;
 use reading::text::Text;
@@ -19,7 +19,7 @@ pub(super) fn doubts<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> BTreeMa
     if before.model.nodes.is_empty() && before.model.unread.is_empty() {
         return BTreeMap::new();
     }
-    let (old, new) = (&Applied::of(before.model).deployers, &Applied::of(after.model).deployers);
+    let (old, new) = (&before.model.applied.deployers, &after.model.applied.deployers);
 
     let mut doubts = BTreeMap::new();
     for changed in Comparison::new(before, after).changes(old, new) {
@@ -67,8 +67,7 @@ impl Edit {
 }
 
 fn words_in<'r>(revision: &Snapshot<'r>, file: &str) -> Vec<&'r Text> {
-    let Some(Content::Shared(parts)) =
-        Applied::of(revision.model).deployers.get(file).map(|part| &part.content)
+    let Some(Content::Shared(parts)) = revision.model.applied.deployers.get(file).map(|part| &part.content)
     else {
         return Vec::new();
     };

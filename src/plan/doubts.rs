@@ -10,7 +10,6 @@ use super::pair::Pair;
 use super::parts::Comparison;
 use super::side::{Side, Snapshot};
 use engine::change::ClusterChange;
-use engine::cluster::applied::Applied;
 use engine::cluster::inputs::File;
 use engine::cluster::{Model, Origin, Tool, deployer};
 use engine::diagnostic::{Code, mask};
@@ -49,7 +48,7 @@ pub(super) fn about_node(pair: &mut Pair<'_, '_>, comparison: &Comparison<'_, '_
 }
 
 fn starts_otherwise(pair: &Pair<'_, '_>) -> bool {
-    let (old, new) = (pair.old.handling(), pair.new.handling());
+    let (old, new) = (&pair.old.node.handling, &pair.new.node.handling);
     let runs_other_code = (old.code, old.commands) != (new.code, new.commands);
     let is_followed = |difference| pair.parts.get(difference).is_some_and(|part| is_start_script(pair, part));
 
@@ -63,8 +62,7 @@ fn starts_otherwise(pair: &Pair<'_, '_>) -> bool {
 }
 
 fn other_namespace(old: Side<'_, '_>, new: Side<'_, '_>) -> Option<String> {
-    let moved =
-        deployer::moved(deployer::placed(old.model(), old.node)?, deployer::placed(new.model(), new.node)?)?;
+    let moved = deployer::moved(old.model().placement_of(old.node)?, new.model().placement_of(new.node)?)?;
     Some(format!("the steps do not cover the move from the namespace {} to {}", moved.from, moved.to))
 }
 
@@ -126,7 +124,7 @@ pub(super) fn about_files<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> Ve
         let end = place.map(|place| format!("; {place} has changed")).unwrap_or_default();
         lines.push(format!("{start}{}: {}{end}", what.file, what.message));
     }
-    lines.extend(Applied::of(after.model).doubts.iter().cloned());
+    lines.extend(after.model.applied.doubts.iter().cloned());
     lines
 }
 
@@ -173,7 +171,7 @@ impl<'s, 'r> Unread<'s, 'r> {
         let mut things = BTreeMap::new();
         for finding in revision.report.unread.iter().filter(|finding| finding.nodes.is_empty()) {
             let file = finding.primary.span.file;
-            let files = revision.model.inputs.unread.get(&file).cloned();
+            let files = revision.model.unread_inputs.get(&file).cloned();
             let thing = Thing { file: sources.name(file), message: &finding.message };
             things.insert(thing, files.unwrap_or_else(|| vec![File::of(sources, file)]));
         }

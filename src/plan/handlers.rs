@@ -6,7 +6,6 @@ use super::difference::{Difference, Kind, Place};
 use super::pair::Pair;
 use super::side::Side;
 use engine::cluster::handlers::Outcome;
-use engine::cluster::inferred::Inferred;
 use engine::rules::join_names;
 use engine::subject::{Route, Subject};
 use reading::hash::HashSet;
@@ -74,8 +73,7 @@ impl Handlers {
 }
 
 fn outcomes<'r>(side: Side<'_, 'r>) -> &'r [Outcome] {
-    let of_host =
-        side.node.host.as_ref().and_then(|host| Inferred::of(side.model()).outcomes.get(&host.folder));
+    let of_host = side.node.host.as_ref().and_then(|host| side.model().hosts.outcomes.get(&host.folder));
     of_host.map_or(&[], Vec::as_slice)
 }
 

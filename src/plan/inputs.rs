@@ -5,9 +5,9 @@ use std::cell::LazyCell;
 use super::difference::{Difference, Kind};
 use super::document::{Document, Edit, Line, first_difference};
 use super::pair::Pair;
-use super::parts::{Changed, Comparison, NO_PARTS};
+use super::parts::{Changed, Comparison};
 use super::side::Side;
-use engine::cluster::inputs::{Content, DEFINITION, ENCRYPTED, Parts};
+use engine::cluster::inputs::{Content, DEFINITION, ENCRYPTED};
 use engine::cluster::{Origin, Setting};
 use engine::subject::Subject;
 use reading::hash::{HashMap, HashSet};
@@ -25,7 +25,7 @@ pub(super) fn compare<'r>(pair: &mut Pair<'_, 'r>, comparison: &Comparison<'_, '
     let (old, new) = (LazyCell::new(|| Understood::new(was)), LazyCell::new(|| Understood::new(is)));
 
     let mut is_recreated = false;
-    for changed in comparison.changes(parts_of(was), parts_of(is)) {
+    for changed in comparison.changes(&was.node.inputs, &is.node.inputs) {
         if let (Some(Content::BeyondLimit(why)), _) | (_, Some(Content::BeyondLimit(why))) =
             (changed.old, changed.new)
         {
@@ -93,10 +93,6 @@ fn may_be_refused(changed: &Changed<'_>) -> Option<String> {
         "Kubernetes rejects {} unless it already chose the same value; check with `kubectl apply --dry-run=server`",
         changed.difference.key
     ))
-}
-
-fn parts_of<'r>(side: Side<'_, 'r>) -> &'r Parts {
-    side.inputs().unwrap_or(&NO_PARTS)
 }
 
 /// Nodes often share a folder or a Secret, of which each only reads its own settings and key store.

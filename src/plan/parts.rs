@@ -95,7 +95,7 @@ impl<'s, 'r> Comparison<'s, 'r> {
         let values = shown(self.old, name, old).zip(shown(self.new, name, new));
         let plain = Difference::new(
             Kind::Runtime,
-            Subject::of(part).clone(),
+            part.subject.clone(),
             values.map(|(old, new)| Values { old, new }),
         );
         let difference =
@@ -151,7 +151,7 @@ fn shared(content: Option<&Content>) -> &Parts {
 
 /// The same change, named as a part of `object`.
 fn inside<'r>(title: &str, object: &'r Part, changed: &Changed<'r>) -> Rc<Changed<'r>> {
-    let is_folder = matches!(Subject::of(object), Subject::File(Route::Mount | Route::Copy, _));
+    let is_folder = matches!(&object.subject, Subject::File(Route::Mount | Route::Copy, _));
     let separator = if is_folder { '/' } else { ' ' };
 
     let mut changed = Changed { owner: Some(object), ..changed.clone() };

@@ -3,7 +3,6 @@
 use super::difference::Kind;
 use super::pair::Pair;
 use engine::cluster::project_name::ProjectName;
-use engine::cluster::storage::locate::has_guessed_name;
 use engine::effective::Value;
 use engine::subject::Subject;
 
@@ -13,8 +12,7 @@ const VOLUME: &str = "the data volume's name may change, in which case a node st
                       name with `docker volume ls` on each host";
 
 pub(super) fn compare(pair: &mut Pair<'_, '_>) {
-    let [Some(old), Some(new)] = [pair.old, pair.new].map(|side| ProjectName::of(side.model(), side.node))
-    else {
+    let [Some(old), Some(new)] = [pair.old, pair.new].map(|side| side.model().project_name(side.node)) else {
         return;
     };
     let is_guess = old.is_guess() || new.is_guess();
@@ -41,8 +39,8 @@ pub(super) fn compare(pair: &mut Pair<'_, '_>) {
 fn keeps_volume_by_guess(&Pair { old, new, .. }: &Pair<'_, '_>) -> bool {
     let later = new.model().data_dirs(new.node);
     old.model().data_dirs(old.node).iter().any(|was| {
-        let was_guessed = has_guessed_name(old.model(), old.node, was);
+        let was_guessed = old.model().has_guessed_name(old.node, was);
         let mut kept = later.iter().filter(|is| was.is_same(is) != Some(false));
-        kept.any(|is| has_guessed_name(new.model(), new.node, is) != was_guessed)
+        kept.any(|is| new.model().has_guessed_name(new.node, is) != was_guessed)
     })
 }

@@ -5,7 +5,6 @@
 use std::ops::RangeInclusive;
 
 use super::side::Snapshot;
-use engine::cluster::applied::Applied;
 use engine::cluster::unfollowed::Review;
 use reading::comments::directive;
 use reading::hash::{HashMap, HashSet};
@@ -46,12 +45,12 @@ impl<'r> Reviews<'r> {
 }
 
 fn all_in<'r>(revision: &Snapshot<'r>, file: &str) -> &'r [Review] {
-    Applied::of(revision.model).searched.get(file).map_or(&[], |found| &found.reviews)
+    revision.model.applied.searched.get(file).map_or(&[], |found| &found.reviews)
 }
 
 /// The comment that accepts an edit of `file`. `None` if the file is gone, or its format has no comments.
 pub(super) fn comment_for(after: &Snapshot<'_>, file: &str) -> Option<String> {
-    Applied::of(after.model).searched.get(file)?;
+    after.model.applied.searched.get(file)?;
     let mut by_name = Sources::default();
     let empty = by_name.add(file, Vec::new());
     let source = after.sources().find(file).map_or(by_name.file(empty), |id| after.sources().file(id));

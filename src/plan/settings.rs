@@ -8,7 +8,6 @@ use super::difference::{Difference, Kind, Shown, Values};
 use super::pair::Pair;
 use crate::upgrade::{NewDefault, new_defaults};
 use engine::cluster::{Lookup, Node};
-use engine::cluster::{describe_release, newer_release};
 use engine::effective::Value;
 use engine::kafka::spelling::normalise;
 use engine::kafka::synonyms;
@@ -47,12 +46,13 @@ fn classify(key: &str, pair: &Pair<'_, '_>) -> (Kind, Subject) {
 /// Records a new release, and the defaults that change with it.
 fn compare_releases(pair: &mut Pair<'_, '_>) {
     let (old, new) = (pair.old.node, pair.new.node);
-    let may_be_same = old.versions.meets(new.versions) && newer_release(old) == newer_release(new);
+    let may_be_same = old.versions.meets(new.versions) && old.newer_release() == new.newer_release();
     if !names_release(old) || !names_release(new) || may_be_same {
         return;
     }
 
-    let releases = Values { old: Shown::Set(describe_release(old)), new: Shown::Set(describe_release(new)) };
+    let releases =
+        Values { old: Shown::Set(old.describe_release()), new: Shown::Set(new.describe_release()) };
     pair.add(Kind::Runtime, Subject::field("Kafka release"), Some(releases));
     pair.listed_new.extend(new.evidence.first().and_then(|evidence| evidence.span));
 

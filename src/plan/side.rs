@@ -3,11 +3,9 @@
 use std::cell::{OnceCell, RefCell};
 
 use super::difference::{Kind, Shown};
-use engine::cluster::inputs::Parts;
 use engine::cluster::{Deployment, Model, Node, Process, Ref as _};
 use engine::diagnostic::{Secrets, mask};
 use engine::effective::{Program, Value, programs};
-use engine::handling::Handling;
 use engine::kafka::catalog::{self, Scope, Type};
 use engine::report::Report;
 use engine::rules::Revision;
@@ -120,7 +118,7 @@ impl<'s, 'r> Side<'s, 'r> {
     }
 
     pub(super) fn is_in_swarm(self) -> bool {
-        engine::cluster::swarm::is_in_swarm(self.model(), self.node)
+        self.model().is_in_swarm(self.node)
     }
 
     /// Does a line of the file begin with a statement that nothing has carried out?
@@ -131,20 +129,11 @@ impl<'s, 'r> Side<'s, 'r> {
         file.rendering().is_none() && *self.snapshot.templates.borrow_mut().entry(id).or_insert_with(look)
     }
 
-    pub(super) fn handling(self) -> &'r Handling {
-        Handling::of(self.model(), self.node.at)
-    }
-
     /// Does its container get this variable, from the platform or from its Dockerfile?
     pub(super) fn has_variable(self, name: &str) -> bool {
         let mut of_image = self.node.built.iter().flat_map(|built| &built.variables);
         self.process().is_some_and(|process| process.variable(name).is_some())
             || of_image.any(|(variable, _)| variable.as_str() == name)
-    }
-
-    /// Everything that reaches the node.
-    pub(super) fn inputs(self) -> Option<&'r Parts> {
-        self.model().inputs.nodes.get(&self.node.at)
     }
 
     pub(super) fn is_config_of_others(self, file: FileId) -> bool {

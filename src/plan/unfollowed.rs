@@ -6,7 +6,6 @@ use super::reviews::Reviews;
 use super::side::Snapshot;
 use engine::change::ClusterChange;
 use engine::cluster::NodeRef;
-use engine::cluster::applied::Applied;
 use engine::cluster::unfollowed::{Line, Reason, Unfollowed};
 use engine::diagnostic::mask;
 use engine::rules::join_names;
@@ -36,8 +35,8 @@ pub(super) fn doubts<'r>(
 ) -> BTreeMap<String, String> {
     let pairs = changes.iter().flat_map(|change| &change.nodes).filter_map(|one| one.before.zip(one.after));
     let (old_nodes, new_nodes) = pairs.map(|(old, new)| (old.at, new.at)).unzip();
-    let old = Found { files: &Applied::of(before.model).searched, kept: old_nodes };
-    let new = Found { files: &Applied::of(after.model).searched, kept: new_nodes };
+    let old = Found { files: &before.model.applied.searched, kept: old_nodes };
+    let new = Found { files: &after.model.applied.searched, kept: new_nodes };
 
     let (mut doubts, changed) = (BTreeMap::new(), BTreeMap::from_iter(new.changed(&old)));
     for (file, mut lines) in old.changed(&new) {

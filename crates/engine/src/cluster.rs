@@ -3,7 +3,6 @@
 use crate::declared::Declared;
 use checks::nested;
 use checks::settings::Settings;
-use reading::compose;
 use reading::source::Files;
 
 pub use knowledge::image::MissingId;
@@ -34,7 +33,7 @@ pub(crate) fn load_since(
     settings: &Settings,
 ) -> Loaded {
     let Declared { clusters, projects, releases } = Declared::by(settings);
-    let compose = compose::Options {
+    let compose = reading::compose::Options {
         keeps_other_options: settings.is_for_plan,
         is_compared: settings.is_compared,
         projects,
@@ -62,10 +61,7 @@ pub(crate) fn load_since(
     let mut loaded = ::load::load(files, roots, &options);
     // The comments that accept an edit of a script are part of the model. The checks disregard the others.
     if settings.disregards_comments() {
-        model::applied::Applied::of_mut(&mut loaded.model)
-            .searched
-            .values_mut()
-            .for_each(|file| file.reviews.clear());
+        loaded.model.applied.searched.values_mut().for_each(|file| file.reviews.clear());
     }
     loaded
 }

@@ -13,7 +13,7 @@ pub use load::{is_in_data_folder, is_report};
 pub use model::{change, connections, effective, file_note, handling, homes, mention, started, subject};
 
 use cluster::Model;
-use model::stage::{ReplacedValues, Stages};
+use model::stage::ReplacedValues;
 use reading::source::Files;
 use report::Report;
 use rules::{Health, Revision};
@@ -51,7 +51,7 @@ pub fn lint_since(
     // Every known `docker compose` command overrides some values in `.env` or defaults, but someone may still use them. So also check
     // the project with those values, and keep that result only if it has a problem of its own; otherwise it would be noise. In a
     // comparison, the caller decides this for both revisions.
-    if before.is_none() && Stages::of(&now.model).replaced_values == ReplacedValues::ProbablyUsed {
+    if before.is_none() && now.model.compose.stages.replaced_values == ReplacedValues::ProbablyUsed {
         let wider = with_plain_starts(&settings);
         let revision = examine(&wider);
         if revision.needs_plain_start(None) {

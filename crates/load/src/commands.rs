@@ -35,8 +35,7 @@ pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
         known_starts::find(reader, model).into_iter().filter(|(_, call, _)| call.origin == Origin::Job);
     let starts = in_jobs.map(|(.., start)| start).collect();
 
-    let inferred = Inferred::of_mut(model);
-    (inferred.commands, inferred.starts_in_jobs) = (all, starts);
+    (model.commands, model.compose.starts_in_jobs) = (all, starts);
 }
 
 fn list(reader: &Reader<'_>, model: &Model) -> Vec<(Origin, Arc<Script>)> {

@@ -9,11 +9,11 @@ use reading::text::HOLE;
 
 pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
     let mut examples = HashMap::default();
-    let mut found = HashMap::default();
+    let mut found = Vec::new();
     for node in model.nodes.iter() {
         let left_unknown = uses_of_unknown_values(reader, model, node);
         if !left_unknown.is_empty() {
-            found.insert(node.at, left_unknown);
+            found.push((node.at, left_unknown));
         }
         let Some(project) = model.deployment_of(node.process).filter(|one| lacks_env_file(one)) else {
             continue;
@@ -29,9 +29,9 @@ pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
         let places = unknown
             .into_iter()
             .filter(|place| names.contains(variable_at_start(&reader.sources.text(*place))));
-        found.insert(node.at, Vec::from_iter(places.map(|place| (place, file.clone()))));
+        found.push((node.at, Vec::from_iter(places.map(|place| (place, file.clone())))));
     }
-    Inferred::of_mut(model).set_in_examples = found;
+    model.update_nodes(found, |node, places| node.set_in_examples = places);
 }
 
 /// The values that a node's example leaves to each host, and the places that use them, each with the path of that example.

@@ -52,7 +52,7 @@ pub(crate) fn forget_missing_files(reader: &Reader<'_>, model: &mut Model) {
 }
 
 pub(crate) fn add_doubts(reader: &Reader<'_>, model: &mut Model) {
-    let mut doubts = std::mem::take(&mut Inferred::of_mut(model).doubts);
+    let mut doubts = std::mem::take(&mut model.doubts);
     for file in model.scripts.files() {
         if let Some(caveat) = reader.options.caveats.files.get(reader.sources.name(file)) {
             doubts.add_all(caveat.guesses.clone(), [Target::File(file)]);
@@ -84,5 +84,5 @@ pub(crate) fn add_doubts(reader: &Reader<'_>, model: &mut Model) {
             }
         }
     }
-    Inferred::of_mut(model).doubts = doubts;
+    model.doubts = doubts;
 }

@@ -11,7 +11,7 @@ use crate::{
     release, saved_state, select, setup_scripts, size_limits, source_files, start_environments, test_data,
     unknown_variables, unread, working_directories,
 };
-use model::finished::{Finished, View};
+use model::finished::View;
 use model::{Loaded, Places};
 use reading::compose;
 use reading::source::Filtered;
@@ -23,16 +23,16 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
 
     // A model has one value for each setting. If files saved from running nodes may disagree with the other files, each side gets a
     // model of its own, so that neither hides a problem in the other.
-    let finished = Finished::of(&loaded.model);
+    let finished = &loaded.model.finished;
     let views = [(View::Source, !finished.files.is_empty()), (View::Saved, !finished.differences.is_empty())];
     for (view, is_needed) in views {
         if is_needed {
-            View::others(&mut loaded.model).push((view, load_view(view, files, roots, options)));
+            loaded.other_views.push((view, load_view(view, files, roots, options)));
         }
     }
 
     // Editing an example changes nothing that runs, and what was saved from a running cluster is better evidence.
-    if options.is_for_plan || !options.states.is_empty() || !Finished::of(&loaded.model).files.is_empty() {
+    if options.is_for_plan || !options.states.is_empty() || !loaded.model.finished.files.is_empty() {
         return loaded;
     }
     add_dotenv_examples(loaded, files, roots, options)
@@ -52,7 +52,7 @@ fn add_dotenv_examples(
     }
     let compose = &compose::Options { dotenv_examples, ..options.compose.clone() };
     let with = load_view(View::Both, files, roots, &Options { compose, ..*options });
-    if Inferred::of(&with.model).dotenv_examples.is_empty() {
+    if with.model.compose.dotenv_examples.is_empty() {
         return without;
     }
 
@@ -61,7 +61,7 @@ fn add_dotenv_examples(
     for loaded in [&mut reported, &mut counterpart] {
         platform::compose::dotenv_examples::mark_lines_with_variables(loaded);
     }
-    *reported.counterpart() = Some(Box::new(counterpart));
+    reported.counterpart = Some(Box::new(counterpart));
     reported
 }
 
@@ -123,7 +123,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     model.scripts.downloads = release::downloads(&reader, &model);
     let notes = reader.log.take_notes();
     model.unread = unread::find(&mut reader, &model, &other_files, &manifests, &unused_inventories, &notes);
-    Inferred::of_mut(&mut model).excerpts = unread::excerpts::find(&mut reader, &model);
+    model.excerpts = unread::excerpts::find(&mut reader, &model);
     model.slips = std::mem::take(&mut reader.log.slips);
     model.slips.push(kubernetes::kustomization_slips::find(&reader, &model, &manifests.objects));
 
@@ -137,7 +137,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     let mut notes = reader.log.take_notes_after(notes);
     platform::launch::note_scripts(&reader, &mut notes);
 
-    Inferred::of_mut(&mut model).test_data = test_data::find(&reader, &model, &normalised, &found.named);
+    model.selection.test_data = test_data::find(&reader, &model, &normalised, &found.named);
 
     deploy_effects::find_erasures_at_start(&mut model);
     if options.is_compared {
@@ -163,20 +163,20 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     let mut places = HashSet::default();
     model.left_out = std::mem::take(&mut reader.log.left_out);
     model.left_out.retain(|gap| places.insert(gap.span));
-    Inferred::of_mut(&mut model).set_aside = selected.take_unused(&reader.sources, &notes);
-    Inferred::of_mut(&mut model).contradictions = std::mem::take(&mut selected.contradictions);
+    model.selection.set_aside = selected.take_unused(&reader.sources, &notes);
+    model.selection.contradictions = std::mem::take(&mut selected.contradictions);
     // Whatever has roles or voters, and is neither a node nor reported by now, was overlooked.
-    Inferred::of_mut(&mut model).overlooked =
+    model.selection.overlooked =
         overlooked_nodes::find_overlooked(&mut reader, &model, &manifests, &containers);
     overlooked_nodes::note_windows_scripts(&reader.sources, &model, &mut notes);
     unread::comments::add(&mut reader, &model);
     saved_nodes.notice_edits(&reader, &mut model);
     saved_nodes.close_gaps(&reader, &mut model);
 
-    let unused: HashSet<FileId> = Inferred::of(&model).set_aside.iter().map(|file| file.place.file).collect();
+    let unused: HashSet<FileId> = model.selection.set_aside.iter().map(|file| file.place.file).collect();
     let is_checked = |file| !unused.contains(&file) && reader.sources.file(file).rendering().is_none();
     let with_warning: HashSet<FileId> =
-        Inferred::of(&model).contradictions.iter().map(|one| one.of_copy.span().file).collect();
+        model.selection.contradictions.iter().map(|one| one.of_copy.span().file).collect();
     reader.log.comments.retain(|comment| is_checked(comment.file) || with_warning.contains(&comment.file));
 
     // Doubts come last, so that they cannot change how a file is read.
@@ -190,8 +190,15 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     model.deletions = discover::deletions::read(files, &normalised);
 
     // A saved state may be out of date, so it must not affect how the files are read.
-    let mut loaded =
-        Loaded { sources: reader.sources, notes, comments: reader.log.comments, model, clusters };
+    let mut loaded = Loaded {
+        sources: reader.sources,
+        notes,
+        comments: reader.log.comments,
+        model,
+        clusters,
+        other_views: Vec::new(),
+        counterpart: None,
+    };
     saved_state::add(&mut loaded, options.states, reader.names.of_root(), options.earlier);
     loaded
 }

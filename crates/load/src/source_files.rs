@@ -8,7 +8,7 @@ const WHAT: &str = "source code with settings for Kafka";
 
 /// Adds a note for each of these files. `notes` stay sorted by path.
 pub(crate) fn note(sources: &Sources, model: &Model, notes: &mut Vec<FileNote>) {
-    let mut files = with_limits(&Inferred::of(model).size_limits);
+    let mut files = with_limits(&model.size_limits);
     files.extend(model.clients.iter().flat_map(of_client));
     files.extend(model.neighbours.iter().flat_map(of_framework));
     files.extend(model.foreign_settings.iter().map(|setting| setting.key.file()));

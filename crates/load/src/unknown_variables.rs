@@ -4,8 +4,8 @@
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
 use knowledge::kafka::cluster_id::IdValue;
+use model::Platform;
 use model::unknown_variable::UnknownVariable;
-use model::{Platform, quorum};
 use reading::text::HOLE;
 
 pub(crate) fn add_unknown_variables(sources: &Sources, model: &mut Model) {
@@ -17,13 +17,13 @@ pub(crate) fn add_unknown_variables(sources: &Sources, model: &mut Model) {
             all.extend(variable_at(sources, place).map(|variable| (place, variable)));
         }
     }
-    UnknownVariable::store_uses(model, all);
+    model.compose.unknown_variables = all;
 }
 
 fn holes(node: &Node) -> Vec<Span> {
     let unknown_ids = node.cluster_ids.iter().filter(|id| matches!(id.value, IdValue::Unknown));
     let mut places = Vec::from_iter(unknown_ids.map(|id| id.span));
-    for value in node.id_setting().map(|id| &id.value).into_iter().chain(quorum::list(node)) {
+    for value in node.id_setting().map(|id| &id.value).into_iter().chain(node.quorum_list()) {
         let holes = value.as_str().match_indices(HOLE);
         places.extend(holes.map(|(at, hole)| value.slice().range(at..at + hole.len()).span()));
     }

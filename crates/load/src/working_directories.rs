@@ -5,14 +5,13 @@
 use crate::shared::prelude::*;
 use model::DeploymentRef;
 use model::deploy::Deploy;
-use model::handling::Handling;
 use model::project_name::WorkingDirectory;
 
 pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
-    let projects = Inferred::of(model).project_names.keys();
+    let projects = model.compose.project_names.keys();
     let directories = Vec::from_iter(projects.filter_map(|at| Some((*at, of_project(reader, model, *at)?))));
     for (at, directory) in directories {
-        if let Some(name) = Inferred::of_mut(model).project_names.get_mut(&at) {
+        if let Some(name) = model.compose.project_names.get_mut(&at) {
             name.working_directory = directory;
         }
     }
@@ -47,15 +46,15 @@ fn earlier<'r>(
     model: &Model,
     at: DeploymentRef,
 ) -> Option<(WorkingDirectory, &'r [Deploy])> {
-    let (old_model, key) = (reader.options.earlier?.model, &Inferred::of(model).launches.get(&at)?.key);
-    let Inferred { launches, project_names, .. } = Inferred::of(old_model);
+    let (old_model, key) = (reader.options.earlier?.model, &model.compose.launches.get(&at)?.key);
+    let (launches, project_names) = (&old_model.compose.launches, &old_model.compose.project_names);
     let (old, _) = launches.iter().find(|(_, launch)| launch.key == *key)?;
     let directory = project_names.get(old)?.working_directory;
     (directory != WorkingDirectory::Unused).then(|| (directory, deploys(old_model, *old)))
 }
 
 fn deploys(model: &Model, project: DeploymentRef) -> &[Deploy] {
-    model.nodes_of(project).next().map_or(&[], |node| &Handling::of(model, node.at).deploys)
+    model.nodes_of(project).next().map_or(&[], |node| &node.handling.deploys)
 }
 
 /// Whether `file` refers to a compose file as a command in another folder would.

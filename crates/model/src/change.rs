@@ -2,17 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::applied::Applied;
-use crate::deployer;
 use crate::node::Node;
 use crate::pairing::is_superseded;
 use crate::table::{ClusterRef, NodeRef, Table};
 use crate::tables::{Cluster, Clusters, Model, cluster_of};
-use crate::unused_files::{may_all_be_unused, may_be_unused, placed_nodes};
 use reading::hash::{HashMap, HashSet};
 use reading::source::Sources;
 
-pub use crate::pairing::{disks, machine_names, pair};
+pub use crate::pairing::pair;
 
 /// What one revision defines.
 #[derive(Debug, Clone, Copy)]
@@ -80,7 +77,7 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
         match heirs.get(&at).and_then(|(_, place)| all.get_mut(*place)) {
             Some(heir) => heir.nodes.extend(gone),
             // Deleting the files that repeat a cluster of containers removes no node.
-            None if may_all_be_unused(before.model, cluster) => {}
+            None if before.model.may_all_be_unused(cluster) => {}
             None => all.push(ClusterChange { before: Some(at), after: None, nodes: gone.collect() }),
         }
     }
@@ -93,7 +90,7 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
 /// A file that may be unused is no node of its own if a container has its id. Steps to remove that id would hit the container.
 fn is_leftover(model: &Model, cluster: &Cluster, node: &Node) -> bool {
     let has_its_id = |other: &Node| other != node && other.id() == node.id();
-    may_be_unused(model, node) && placed_nodes(model, cluster).any(has_its_id)
+    model.may_be_unused(node) && model.placed_nodes(cluster).any(has_its_id)
 }
 
 /// The unused copy of a removed container now has an address of its own, but that makes it no new node.
@@ -101,7 +98,7 @@ fn forget_files_left_behind(after: &Model, change: &mut ClusterChange<'_>) {
     let removed = change.nodes.iter().filter(|node| node.after.is_none());
     let removed = Vec::from_iter(removed.filter_map(|node| node.before?.id()));
     change.nodes.retain(|node| match (node.before, node.after) {
-        (None, Some(new)) => !may_be_unused(after, new) || new.id().is_none_or(|id| !removed.contains(&id)),
+        (None, Some(new)) => !after.may_be_unused(new) || new.id().is_none_or(|id| !removed.contains(&id)),
         _ => true,
     });
 }
@@ -130,9 +127,9 @@ pub fn has_changed(before: &Sources, after: &Sources, name: &str) -> bool {
 
 /// Could its chart or overlay only be rendered in one revision? What is left in the other is not what runs.
 fn is_half_rendered(before: &Model, after: &Model, change: &ClusterChange<'_>) -> bool {
-    let (then, now) = (&Applied::of(before).not_rendered, &Applied::of(after).not_rendered);
-    let is_half = |model, node: Option<&Node>| {
-        let placed = node.and_then(|node| deployer::placed(model, node));
+    let (then, now) = (&before.applied.not_rendered, &after.applied.not_rendered);
+    let is_half = |model: &Model, node: Option<&Node>| {
+        let placed = node.and_then(|node| model.placement_of(node));
         placed.is_some_and(|placed| then.contains(&placed.file) != now.contains(&placed.file))
     };
     // Another overlay of the same base may have worked both times.

@@ -85,7 +85,6 @@ pub struct Client {
     /// What its code and its build files say.
     pub application: Application,
     /// What its settings say about the records that it writes.
-    #[doc(hidden)]
     pub output: Output,
 }
 
@@ -157,6 +156,12 @@ impl Client {
                 || value.contains("${")
                 || is_empty("bootstrap.servers") && is_empty(key)
         })
+    }
+
+    /// The settings of a client's producers, also from a file that producers share with other clients.
+    pub fn producer_settings(&self) -> impl Iterator<Item = &KafkaSettings> {
+        let is_shared = self.kind == ClientKind::Admin && self.settings.get("max.request.size").is_some();
+        self.settings_as(ClientKind::Producer).chain(is_shared.then_some(&self.settings))
     }
 }
 
@@ -254,18 +259,12 @@ impl Topic {
             span,
         })
     }
-}
 
-/// The settings of a client's producers, also from a file that producers share with other clients.
-pub fn producer_settings(client: &Client) -> impl Iterator<Item = &KafkaSettings> {
-    let is_shared = client.kind == ClientKind::Admin && client.settings.get("max.request.size").is_some();
-    client.settings_as(ClientKind::Producer).chain(is_shared.then_some(&client.settings))
-}
-
-/// The path after `--add-config-file`, as long as the keys in that file are unknown.
-pub fn unread_config_file(topic: &Topic) -> Option<&Text> {
-    let (keys, file) = topic.configs.last()?;
-    (keys.slice().is_all_hole() && keys.span() == file.span()).then_some(file)
+    /// The path after `--add-config-file`, as long as the keys in that file are unknown.
+    pub fn unread_config_file(&self) -> Option<&Text> {
+        let (keys, file) = self.configs.last()?;
+        (keys.slice().is_all_hole() && keys.span() == file.span()).then_some(file)
+    }
 }
 
 /// A property file with the settings of a topic, which no command is known to apply.

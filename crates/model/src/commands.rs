@@ -2,23 +2,24 @@
 //! pipeline is treated like a script.
 
 pub use crate::command_origin::Origin;
-use crate::inferred::Inferred;
 use crate::scripts::Start;
 use crate::tables::Model;
 use knowledge::script::{Command, Script};
 
-/// All scripts, steps of pipelines and commands of containers, without their messages.
-pub fn scripts(model: &Model) -> impl Iterator<Item = (Origin, &Script)> {
-    let written = Inferred::of(model).commands.iter().map(|(origin, script)| (*origin, &**script));
-    written.chain(model.processes().map(|(_, process)| (Origin::Container, process.actions())))
-}
+impl Model {
+    /// All scripts, steps of pipelines and commands of containers, without their messages.
+    pub fn all_scripts(&self) -> impl Iterator<Item = (Origin, &Script)> {
+        let written = self.commands.iter().map(|(origin, script)| (*origin, &**script));
+        written.chain(self.processes().map(|(_, process)| (Origin::Container, process.actions())))
+    }
 
-/// Their commands.
-pub fn all(model: &Model) -> impl Iterator<Item = &Command> {
-    scripts(model).flat_map(|(_, script)| &script.commands)
-}
+    /// Their commands.
+    pub fn all_commands(&self) -> impl Iterator<Item = &Command> {
+        self.all_scripts().flat_map(|(_, script)| &script.commands)
+    }
 
-/// Those that start a known Compose project.
-pub fn starts(model: &Model) -> impl Iterator<Item = &Start> {
-    model.scripts.iter().flat_map(|script| &script.starts).chain(&Inferred::of(model).starts_in_jobs)
+    /// Those that start a known Compose project.
+    pub fn compose_starts(&self) -> impl Iterator<Item = &Start> {
+        self.scripts.iter().flat_map(|script| &script.starts).chain(&self.compose.starts_in_jobs)
+    }
 }

@@ -1,21 +1,23 @@
 //! Looks up which controller applies the manifests of a node, and to which namespace.
 
-use crate::applied::{Applied, Placed, Target};
+use crate::applied::{Placed, Target};
 use crate::node::Node;
 use crate::tables::Model;
 use reading::text::Text;
 
 pub use crate::applied::Deployer;
 
-/// The controller that applies the files of a node once they are merged.
-pub fn of(model: &Model, node: &Node) -> Option<Deployer> {
-    placed(model, node)?.targets.iter().find_map(|target| target.by.deployer)
-}
+impl Model {
+    /// The controller that applies the files of a node once they are merged.
+    pub fn deployer_of(&self, node: &Node) -> Option<Deployer> {
+        self.placement_of(node)?.targets.iter().find_map(|target| target.by.deployer)
+    }
 
-/// Where the workload of a node goes, or the resource of its operator.
-pub fn placed<'m>(model: &'m Model, node: &Node) -> Option<&'m Placed> {
-    let folder = model.deployment_of(node.process)?.folder.clone();
-    Applied::of(model).objects.get(&(folder, model.process_of(node)?.workload().name.span()))
+    /// Where the workload of a node goes, or the resource of its operator.
+    pub fn placement_of(&self, node: &Node) -> Option<&Placed> {
+        let folder = self.deployment_of(node.process)?.folder.clone();
+        self.applied.objects.get(&(folder, self.process_of(node)?.workload().name.span()))
+    }
 }
 
 /// An object is no longer applied to a namespace.

@@ -6,8 +6,10 @@ use std::sync::{Arc, LazyLock, OnceLock};
 use crate::application::Outgoing;
 use crate::host::Host;
 use crate::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
+use crate::kubernetes::admission::Admission;
 use crate::kubernetes::resources::Resources;
-use crate::listed_doubt::Doubt;
+use crate::launch::StackDeploy;
+use crate::start_environment::StartEnvironment;
 use crate::started::Started;
 use knowledge::image::dockerfile::{self, Built};
 use knowledge::script::{self, ScramUser, Script};
@@ -26,8 +28,10 @@ pub enum Platform {
     Kubernetes(Box<Resources>),
     /// A script or a unit with `docker run`.
     DockerRun,
-    /// A job of a CI workflow.
-    Workflow,
+    /// A job of GitHub Actions.
+    GitHubJob,
+    /// A job of GitLab CI.
+    GitLabJob,
     /// A task of Ansible.
     Ansible,
     /// Anyone: only the Dockerfile is known.
@@ -94,8 +98,12 @@ pub struct Deployment {
     pub namespace: Option<String>,
     /// Problems in the files themselves.
     pub problems: Vec<Problem>,
-    /// Why it may differ from its files. Deployments share each list that concerns several of them.
-    pub doubts: Vec<Arc<[Doubt]>>,
+    /// The first `docker stack deploy` of a project that is deployed to Docker Swarm.
+    pub stack_deploy: Option<Box<StackDeploy>>,
+    /// The variables and profiles that each `docker compose up` passes to a project with nodes.
+    pub start_environments: Vec<StartEnvironment>,
+    /// How the API server treats its objects, if Kubernetes runs it.
+    pub admission: Option<Box<Admission>>,
 }
 
 /// A variable in an env file of a deployment.
@@ -122,6 +130,8 @@ pub struct Process {
     pub image: Option<Text>,
     /// `build`.
     pub build: Option<Box<Build>>,
+    /// Where `build` comes from.
+    pub build_source: BuildSource,
     /// The container's environment: `env_file`s, then `environment`; each name once, in order of first appearance.
     pub environment: Vec<Variable>,
     /// Why the environment may have more variables than those listed: an env file that could not be read, or an
@@ -171,13 +181,14 @@ pub struct Process {
     /// Other options.
     pub switches: Switches,
     /// The options of Docker that only a plan reads.
-    #[doc(hidden)]
     pub other_options: Vec<OtherOption>,
     /// Services that it needs for other reasons than `links` and `network_mode`: `volumes_from`, `ipc` and
     /// similar.
     pub needs: Vec<Text>,
     /// Whom it asks over HTTP or JMX.
     pub outgoing: Outgoing,
+    /// The commands that it runs at its start, if there are any. Read them through [`Process::started`].
+    pub started: Option<Box<Started>>,
     /// Its commands, once someone has asked for them.
     pub parsed: Parsed,
 }
@@ -185,30 +196,21 @@ pub struct Process {
 /// The commands of a [`Process`]. Most are never asked for, so each is parsed on its first use.
 #[derive(Debug, Default)]
 pub struct Parsed {
-    started: Option<Box<Started>>,
     own: OnceLock<Box<Script>>,
     with_image: OnceLock<Box<Script>>,
-    pub(crate) whole: OnceLock<Box<Script>>,
-    pub(crate) whole_with_image: OnceLock<Box<Script>>,
     health: OnceLock<Box<Script>>,
     health_words: OnceLock<Box<Words>>,
 }
 
-impl Started {
-    /// It is empty if only the image's own entrypoint runs.
-    pub fn of(process: &Process) -> &Started {
-        static NOTHING: LazyLock<Started> = LazyLock::new(Started::default);
-        process.parsed.started.as_deref().unwrap_or_else(|| &NOTHING)
-    }
-
-    /// Keeps it for the checks.
-    pub fn record(self, process: &mut Process) {
-        let is_empty = self.script.commands.is_empty()
-            && self.called.is_empty()
-            && self.whole.code.is_empty()
-            && self.preparations.is_empty();
-        process.parsed.started = (!is_empty).then(|| Box::new(self));
-    }
+/// What says how the image of a container is built.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum BuildSource {
+    /// The container's own definition, if the image is built at all.
+    Own,
+    /// A script, another service, or `[images]` in `kraftlint.toml`.
+    Elsewhere,
+    /// Nothing builds the image, but a Dockerfile copies the property file that the container starts with.
+    Guessed,
 }
 
 /// When a process runs in its instance.
@@ -220,13 +222,6 @@ pub enum Phase {
     Main,
     /// It runs beside that one.
     Sidecar,
-}
-
-/// The services that Compose starts before this one, without those that they need in turn.
-pub fn needed_services(service: &Process) -> impl Iterator<Item = &str> {
-    let depends_on = service.depends_on.iter().map(|d| &d.service);
-    let links = service.instance.links.iter().map(|l| &l.0);
-    depends_on.chain(links).chain(&service.needs).map(Text::as_str).chain(service.joined())
 }
 
 impl Deployment {
@@ -247,7 +242,7 @@ impl Deployment {
 
     /// Does a job of a CI workflow run it?
     pub fn is_workflow(&self) -> bool {
-        matches!(self.platform, Platform::Workflow)
+        matches!(self.platform, Platform::GitHubJob | Platform::GitLabJob)
     }
 
     /// Is the variable from an env file that several services get? Each of them may need only a part of it.
@@ -269,7 +264,7 @@ impl Deployment {
         let mut open: Vec<&str> = all.iter().copied().collect();
         while let Some(name) = open.pop() {
             if let Some(service) = services.get(name) {
-                open.extend(needed_services(service).filter(|other| all.insert(other)));
+                open.extend(service.needed_services().filter(|other| all.insert(other)));
             }
         }
         all
@@ -308,6 +303,7 @@ impl Process {
             file,
             image: None,
             build: None,
+            build_source: BuildSource::Own,
             environment: Vec::new(),
             environment_incomplete: None,
             mounts: Vec::new(),
@@ -334,8 +330,24 @@ impl Process {
             other_options: Vec::new(),
             needs: Vec::new(),
             outgoing: Outgoing::default(),
+            started: None,
             parsed: Parsed::default(),
         }
+    }
+
+    /// The commands that it runs at its start. Empty if only the image's own entrypoint runs.
+    pub fn started(&self) -> &Started {
+        static NOTHING: LazyLock<Started> = LazyLock::new(Started::default);
+        self.started.as_deref().unwrap_or_else(|| &NOTHING)
+    }
+
+    /// Stores the commands that it runs at its start.
+    pub fn set_started(&mut self, started: Started) {
+        let is_empty = started.script.commands.is_empty()
+            && started.called.is_empty()
+            && started.whole.code.is_empty()
+            && started.preparations.is_empty();
+        self.started = (!is_empty).then(|| Box::new(started));
     }
 
     /// The words of its entrypoint and its command.
@@ -344,7 +356,6 @@ impl Process {
     }
 
     /// Is a part of these words unknown, outside of comments and messages?
-    #[doc(hidden)]
     pub fn has_unknown_word(&self) -> bool {
         self.words().any(|word| word.known().is_none() && script::without_prose(word).known().is_none())
     }
@@ -355,7 +366,6 @@ impl Process {
     }
 
     /// The commands in [`Process::words`], without those that only show a message.
-    #[doc(hidden)]
     pub fn actions(&self) -> &Script {
         static NOTHING: LazyLock<Script> = LazyLock::new(Script::default);
         if !self.has_command() {
@@ -367,7 +377,6 @@ impl Process {
     }
 
     /// The same for [`Process::start_words`]. `built` must be its own image.
-    #[doc(hidden)]
     pub fn start_actions(&self, built: &Built) -> &Script {
         let words = self.start_words(Some(built)).flat_map(|words| &words.words);
         self.parsed
@@ -376,7 +385,6 @@ impl Process {
     }
 
     /// Its health check, without comments and without the messages before the first command.
-    #[doc(hidden)]
     pub fn health_words(&self) -> Option<&Words> {
         let test = self.health_test.as_ref()?;
         Some(self.parsed.health_words.get_or_init(|| script::without_preamble(test.clone()).into()))
@@ -389,7 +397,6 @@ impl Process {
     }
 
     /// The commands of each `RUN` in its Dockerfile, if it is a tool or a known program.
-    #[doc(hidden)]
     pub fn build_scripts(&self) -> impl Iterator<Item = &Script> + Clone {
         self.built.iter().flat_map(|built| &built.runs).map(|run| run.actions())
     }
@@ -458,5 +465,12 @@ impl Process {
     /// The values of its variables.
     pub fn values(&self) -> impl Iterator<Item = &Text> + Clone {
         self.environment.iter().filter_map(|variable| variable.value.as_ref())
+    }
+
+    /// The services that Compose starts before this one, without those that they need in turn.
+    pub fn needed_services(&self) -> impl Iterator<Item = &str> {
+        let depends_on = self.depends_on.iter().map(|d| &d.service);
+        let links = self.instance.links.iter().map(|l| &l.0);
+        depends_on.chain(links).chain(&self.needs).map(Text::as_str).chain(self.joined())
     }
 }

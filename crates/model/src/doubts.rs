@@ -3,7 +3,6 @@
 
 use std::sync::OnceLock;
 
-use crate::listed_doubt::Aspect;
 use crate::node::Node;
 use crate::table::{ClusterRef, DeploymentRef, NodeRef};
 use reading::hash::HashMap;
@@ -108,8 +107,47 @@ pub enum About {
         is_likely: bool,
     },
     /// The node's image is built from the Dockerfile that copies its property file.
-    #[doc(hidden)]
     BuiltByHand,
+}
+
+/// What may differ, and what the subject of such a doubt is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Aspect {
+    /// How many instances run.
+    Count,
+    /// Which host names exist. The subject is a name.
+    Names,
+    /// Which ports lead somewhere. The subject is a port.
+    Ports,
+    /// Who may use a file. The subject is a path.
+    Owners,
+    /// Which files may be executed. The subject is a path.
+    Modes,
+    /// Which settings a program gets. The subject is a key.
+    Settings,
+    /// Which files exist, and what is in them. The subject is a path.
+    Files,
+    /// Which topics exist. The subject is a topic.
+    Topics,
+    /// Which users exist, and what they may do. The subject is a user.
+    Rights,
+}
+
+impl Aspect {
+    /// The name used in output.
+    pub fn name(self) -> &'static str {
+        match self {
+            Aspect::Count => "count",
+            Aspect::Names => "names",
+            Aspect::Ports => "ports",
+            Aspect::Owners => "owners",
+            Aspect::Modes => "modes",
+            Aspect::Settings => "settings",
+            Aspect::Files => "files",
+            Aspect::Topics => "topics",
+            Aspect::Rights => "rights",
+        }
+    }
 }
 
 /// Something with settings. Clients and neighbours are indexes into the model.
@@ -142,8 +180,8 @@ pub enum Target {
 #[derive(Debug, Default)]
 pub struct Doubts {
     /// The doubts of a group have the same targets.
-    pub(crate) groups: Vec<Vec<Doubt>>,
-    pub(crate) by_target: HashMap<Target, Vec<usize>>,
+    groups: Vec<Vec<Doubt>>,
+    by_target: HashMap<Target, Vec<usize>>,
     may_replace_text: bool,
     /// Empty until someone asks.
     texts: OnceLock<Vec<SortedText>>,
@@ -191,6 +229,12 @@ impl Doubt {
             place: None,
             project: None,
         }
+    }
+
+    /// The aspect that may differ and the place that shows it. `None` for a doubt about something else, or without a place.
+    pub fn evidence(&self) -> Option<(Aspect, Span)> {
+        let About::Aspect(aspect) = self.about else { return None };
+        Some((aspect, self.place?))
     }
 
     /// Whether another text may take the place of its target.

@@ -5,7 +5,6 @@ use knowledge::script::{DynamicSetting, dynamic_settings};
 
 impl Model {
     /// The dynamic broker settings that the commands of all scripts and containers set.
-    #[doc(hidden)]
     pub fn dynamic_settings(&self) -> &[DynamicSetting] {
         self.dynamic_settings.get_or_init(|| {
             let of_processes = self.processes().flat_map(|(_, process)| dynamic_settings(process.actions()));

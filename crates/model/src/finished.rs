@@ -25,14 +25,10 @@ pub const FOUNDING_KEYS: [&str; 8] = [
 /// What the saved files have added to the model.
 #[derive(Debug, Default)]
 pub struct Finished {
-    /// The nodes that have a saved `server.properties`.
-    pub nodes: HashSet<NodeRef>,
     /// All saved files. They are copies, so editing them changes no node.
     pub files: HashSet<FileId>,
     /// Where they contradict the other files.
     pub differences: Vec<Difference>,
-    /// The controllers that replace a container which does not publish their port, with the place of that container.
-    pub unpublished: HashMap<NodeRef, Span>,
     /// The places of the charts that they stand in for.
     pub charts: HashSet<Span>,
     /// For each folder with a deployment that was not read, or only in part: a saved node that takes its place.

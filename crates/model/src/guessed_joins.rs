@@ -1,18 +1,15 @@
 //! Clusters whose nodes are only assumed to belong together, because their files list the same voter.
 
-use crate::inferred::Inferred;
 use crate::{Cluster, Model, NodeRef};
 use reading::sort::Groups;
 
-/// The groups of nodes that would each be a cluster without that assumption. Most clusters have a single one.
-pub fn parts(model: &Model, cluster: &Cluster) -> Vec<Vec<NodeRef>> {
-    let joined = &Inferred::of(model).joined_by_guess;
-    if joined.is_empty() {
-        return vec![cluster.nodes.clone()];
+impl Model {
+    /// The groups of nodes that would each be a cluster without the assumption that a shared voter joins them. Most clusters have a single one.
+    pub fn parts_joined_by_guess(&self, cluster: &Cluster) -> Vec<Vec<NodeRef>> {
+        let mut parts = Groups::default();
+        for node in &cluster.nodes {
+            parts.add(self.node(*node).and_then(|node| node.joined_by_guess), *node);
+        }
+        parts.into_values().collect()
     }
-    let mut parts = Groups::default();
-    for node in &cluster.nodes {
-        parts.add(joined.get(node), *node);
-    }
-    parts.into_values().collect()
 }

@@ -65,12 +65,14 @@ impl<'m> HealthCheck<'m> {
     }
 }
 
-/// The checks of a process.
-pub fn health_checks(model: &Model, at: impl Into<Option<ProcessRef>>) -> Vec<HealthCheck<'_>> {
-    let Some(at) = at.into() else { return Vec::new() };
-    match model.pod_of(at) {
-        Some(pod) => pod.probes.iter().map(|probe| of_pod(pod, probe)).collect(),
-        None => Vec::from_iter(of_container(model, at)),
+impl Model {
+    /// The checks of a process.
+    pub fn health_checks(&self, at: impl Into<Option<ProcessRef>>) -> Vec<HealthCheck<'_>> {
+        let Some(at) = at.into() else { return Vec::new() };
+        match self.pod_of(at) {
+            Some(pod) => pod.probes.iter().map(|probe| of_pod(pod, probe)).collect(),
+            None => Vec::from_iter(of_container(self, at)),
+        }
     }
 }
 

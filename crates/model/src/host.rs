@@ -1,6 +1,10 @@
-//! The machines that an inventory or a set of env files names.
+//! The machines that an inventory or a set of env files names, and what tasks do on them.
 
+use crate::firewall::rules::Firewall;
+use crate::handlers::Outcome;
+use crate::table::DeploymentRef;
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use reading::hash::{HashMap, HashSet};
 use reading::jinja::StandIn;
 use reading::source::{Span, path};
 use reading::text::Text;
@@ -23,8 +27,23 @@ pub struct Host {
     /// Where an inventory lists it.
     pub place: Option<Span>,
     /// The cluster ids that it gets, if the files do not simply state them.
-    #[doc(hidden)]
     pub first_ids: Vec<FirstId>,
+}
+
+/// What is known about the machines on which programs run outside containers.
+#[derive(Debug, Default)]
+pub struct Hosts {
+    /// Deployments that represent those programs, so that doubts can refer to them. There is one for each
+    /// [setup](crate::Model::setup) with such doubts.
+    pub deployments: HashMap<String, DeploymentRef>,
+    /// Where an installer puts Kafka's tools, if that is not in `PATH`. The key is the folder of a host.
+    pub tool_folders: HashMap<String, String>,
+    /// The firewalls of the hosts of inventories, by machine.
+    pub firewalls: HashMap<String, Vec<Firewall>>,
+    /// The folders of the hosts that represent all hosts of an Ansible play, because no inventory lists the real ones.
+    pub unlisted: HashSet<String>,
+    /// What Ansible's tasks leave on each host, by the folder of the host. Only collected for a plan.
+    pub outcomes: HashMap<String, Vec<Outcome>>,
 }
 
 /// A cluster id that the first run of a playbook gives to a machine without data.
@@ -80,4 +99,15 @@ pub struct OtherFile {
     pub written: Text,
     /// The path in the unit.
     pub started: Text,
+}
+
+/// How a template counts the hosts of a group, for their node ids and for the voters.
+#[derive(Debug)]
+pub struct Numbering {
+    /// The node id of the first host.
+    pub first_node: i32,
+    /// The id of the first voter.
+    pub first_voter: i32,
+    /// The expression for the id of a voter.
+    pub place: Span,
 }

@@ -1,12 +1,7 @@
 //! Looks up the doubts about one node, client, process, deployment or path.
 
-use std::sync::Arc;
-
 use crate::client::Client;
-use crate::deployment::Deployment;
-use crate::doubts::{About, Doubt, Target};
-use crate::inferred::Inferred;
-use crate::listed_doubt::{Aspect, Doubt as Listed};
+use crate::doubts::{About, Aspect, Doubt, Target};
 use crate::neighbour::Neighbour;
 use crate::node::Node;
 use crate::table::{DeploymentRef, ProcessRef};
@@ -35,7 +30,7 @@ impl Deployed for ProcessRef {
 /// A file or folder outside containers.
 impl Deployed for &str {
     fn place(self, model: &Model) -> Option<(DeploymentRef, Option<&str>)> {
-        path::upwards(self).chain([""]).find_map(|setup| model.hosts.get(setup))?.place(model)
+        path::upwards(self).chain([""]).find_map(|setup| model.hosts.deployments.get(setup))?.place(model)
     }
 }
 
@@ -51,51 +46,14 @@ macro_rules! in_container_or_folder {
 
 in_container_or_folder!(Node, Client, Neighbour);
 
-/// The doubts about its deployment that may concern it.
-pub fn doubts_of<D: Deployed>(model: &Model, of: D) -> impl Iterator<Item = &Doubt> + use<'_, D> {
-    of.place(model).into_iter().flat_map(|(at, workload)| {
-        let all = Inferred::of(model).doubts.about(Target::Deployment(at));
-        all.filter(move |doubt| may_be(doubt.workload.as_deref(), workload))
-    })
-}
-
-/// Gives each deployment its doubts in their released form.
-pub fn list_doubts(model: &mut Model) {
-    let listed = |doubt: &Doubt| {
-        let About::Aspect(about) = doubt.about else { return None };
-        Some(
-            Listed::new(about, doubt.place?)
-                .subject(doubt.subject.as_deref())
-                .workload(doubt.workload.as_deref()),
-        )
-    };
-    let doubts = &model.inferred.doubts;
-    let groups =
-        Vec::from_iter(doubts.groups.iter().map(|all| Arc::from_iter(all.iter().filter_map(listed))));
-
-    for (target, own) in &doubts.by_target {
-        if let Target::Deployment(at) = target
-            && let Some(deployment) = model.deployments.get_mut(*at)
-        {
-            deployment.doubts =
-                own.iter().filter_map(|at| groups.get(*at)).filter(|all| !all.is_empty()).cloned().collect();
-        }
-    }
-}
-
-impl Deployment {
-    /// All doubts about it.
-    pub fn doubts(&self) -> impl Iterator<Item = &Listed> {
-        self.doubts.iter().flat_map(|shared| shared.iter())
-    }
-}
-
 impl Model {
-    /// The doubts about one aspect of a node, client, neighbour, process, deployment or path.
-    pub fn doubts<D: Deployed>(&self, of: D, about: Aspect) -> impl Iterator<Item = &Listed> + use<'_, D> {
-        let (at, workload) = of.place(self).unzip();
-        let all = at.and_then(|at| self.deployments.get(at)).into_iter().flat_map(Deployment::doubts);
-        all.filter(move |doubt| doubt.about == about && may_be(doubt.workload.as_deref(), workload.flatten()))
+    /// The doubts for which the files have evidence, about one aspect of a node, client, neighbour, process, deployment or path.
+    pub fn doubts_about<D: Deployed>(
+        &self,
+        of: D,
+        aspect: Aspect,
+    ) -> impl Iterator<Item = &Doubt> + use<'_, D> {
+        self.doubts_of(of).filter(move |doubt| doubt.evidence().is_some_and(|(about, _)| about == aspect))
     }
 
     /// Whether there is a doubt about this path, or about a folder above it. The working directory of a command is unknown, so only the
@@ -103,7 +61,7 @@ impl Model {
     pub fn is_path_in_doubt(&self, of: impl Deployed, about: Aspect, file: &str) -> bool {
         let reaches =
             |subject: &str| file.split('/').any(|part| script::fits(path::file_name(subject), part));
-        doubts_of(self, of)
+        self.doubts_of(of)
             .any(|doubt| doubt.about == About::Aspect(about) && doubt.subject.as_deref().is_none_or(reaches))
     }
 
@@ -116,8 +74,16 @@ impl Model {
         subject: impl Into<Option<&'s str>>,
     ) -> bool {
         let subject = subject.into();
-        doubts_of(self, of)
+        self.doubts_of(of)
             .any(|doubt| doubt.about == About::Aspect(about) && may_be(doubt.subject.as_deref(), subject))
+    }
+
+    /// The doubts about a deployment that may concern `of`, which belongs to it.
+    pub fn doubts_of<D: Deployed>(&self, of: D) -> impl Iterator<Item = &Doubt> + use<'_, D> {
+        of.place(self).into_iter().flat_map(|(at, workload)| {
+            let all = self.doubts.about(Target::Deployment(at));
+            all.filter(move |doubt| may_be(doubt.workload.as_deref(), workload))
+        })
     }
 }
 

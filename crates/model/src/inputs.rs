@@ -7,19 +7,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::subject::Subject;
-use crate::table::NodeRef;
-use reading::hash::HashMap;
 use reading::source::{self, FileId, Sources, Span};
 use reading::text::Text;
-
-/// The inputs of one revision.
-#[derive(Debug, Default)]
-pub struct Inputs {
-    /// Those of each node.
-    pub nodes: HashMap<NodeRef, Parts>,
-    /// For a file that was not read, all files that count with it: the templates and values of a chart.
-    pub unread: HashMap<FileId, Vec<File>>,
-}
 
 /// The name of the part for all that is encrypted. If it differs, nobody can say what has changed.
 pub const ENCRYPTED: &str = "encrypted variables";
@@ -38,8 +27,10 @@ pub struct Part {
     pub content: Content,
     /// What it takes to change it.
     pub takes: Takes,
-    subject: Subject,
-    referrers: Vec<String>,
+    /// What it is.
+    pub subject: Subject,
+    /// For a ConfigMap, a Secret or a file: the paths of the fields that name it.
+    pub referrers: Vec<String>,
 }
 
 /// What it takes until a changed part is in effect, the least first.
@@ -90,45 +81,30 @@ impl File {
 }
 
 impl Part {
+    /// A part without a subject. Until it gets one, no plan understands a change to it.
+    pub fn new(content: Content, takes: Takes) -> Part {
+        Part { content, takes, subject: Subject::Other(""), referrers: Vec::new() }
+    }
+
     /// A single value.
     pub fn value(text: Text, takes: Takes) -> Part {
-        part(Content::Values(vec![text]), takes)
+        Part::new(Content::Values(vec![text]), takes)
     }
 
     /// See [`Content::Object`].
     pub fn object(parts: Parts, place: Span) -> Part {
         let takes = most_of(&parts);
-        part(Content::Object(Arc::new(parts), place), takes)
+        Part::new(Content::Object(Arc::new(parts), place), takes)
     }
 
     /// See [`Content::Shared`].
     pub fn shared(parts: Parts) -> Part {
         let takes = most_of(&parts);
-        part(Content::Shared(Arc::new(parts)), takes)
+        Part::new(Content::Shared(Arc::new(parts)), takes)
     }
-}
-
-/// Until it gets a subject, no plan understands a change to it.
-pub fn part(content: Content, takes: Takes) -> Part {
-    Part { content, takes, subject: Subject::Other(""), referrers: Vec::new() }
-}
-
-/// The same ConfigMap, Secret or file, with the paths of the fields that name it.
-pub fn with_referrers(object: Part, referrers: Vec<String>) -> Part {
-    Part { referrers, ..object }
-}
-
-/// See [`with_referrers`].
-pub fn referrers(object: &Part) -> &[String] {
-    &object.referrers
 }
 
 impl Subject {
-    /// What a part is.
-    pub fn of(part: &Part) -> &Subject {
-        &part.subject
-    }
-
     /// Makes it the subject of `part`.
     pub fn attach(self, part: Part) -> Part {
         Part { subject: self, ..part }

@@ -20,7 +20,6 @@ impl JaasFile {
     }
 
     /// The same for a file that was filled in. Its values may be unknown, but nothing else.
-    #[doc(hidden)]
     pub fn rendered(text: Text) -> Option<JaasFile> {
         if text.known().is_none() && jaas::is_open(&comments::blank(".jaas", text.as_str())) {
             return None;

@@ -12,9 +12,10 @@ pub mod change;
 mod client;
 mod command_origin;
 pub mod commands;
+pub mod compose;
 pub mod connections;
 mod connector;
-pub mod container_files;
+mod container_files;
 pub mod deletions;
 pub mod deploy;
 pub mod deployer;
@@ -27,7 +28,6 @@ pub mod file_note;
 pub mod finished;
 pub mod firewall;
 pub mod folders;
-pub mod former;
 pub mod guessed_joins;
 pub mod handlers;
 pub mod handling;
@@ -35,18 +35,16 @@ pub mod health;
 pub mod homes;
 mod host;
 mod in_doubt;
-pub mod inferred;
 pub mod inputs;
 mod instance;
 mod jaas_file;
 mod kubernetes;
 pub mod launch;
 pub mod links;
-mod listed_doubt;
 mod login;
-pub mod machine;
+mod machine;
 pub mod mention;
-pub mod misplaced_limit;
+mod misplaced_limit;
 mod naming;
 mod neighbour;
 mod node;
@@ -61,10 +59,11 @@ mod release;
 mod saved;
 pub mod scripted;
 mod scripts;
+pub mod selection;
 mod siblings;
 pub mod size_limits;
 pub mod slip;
-pub mod spread;
+mod spread;
 mod stack;
 pub mod stage;
 pub mod start_environment;
@@ -84,19 +83,18 @@ pub mod unused_files;
 mod variant;
 mod witness;
 mod workflow;
-pub mod written;
+mod written;
 
 pub use application::{
     Application, Feature, ForeignSetting, Misnamed, Outgoing, OwnCode, Scrape, SpringListener, UsedLibrary,
 };
-pub use client::{
-    Client, ClientKind, Output, Runner, Tool, Topic, TopicFile, producer_settings, unread_config_file,
-};
+pub use client::{Client, ClientKind, Output, Runner, Tool, Topic, TopicFile};
 pub use connector::Connector;
-pub use deployment::{Deployment, EnvEntry, Parsed, Phase, Platform, Process, needed_services};
+pub use deployment::{BuildSource, Deployment, EnvEntry, Parsed, Phase, Platform, Process};
+pub use doubts::Aspect;
 pub use entry::Entry;
-pub use host::{FirstId, Host, OtherFile};
-pub use in_doubt::{Deployed, doubts_of, list_doubts};
+pub use host::{FirstId, Host, Hosts, Numbering, OtherFile};
+pub use in_doubt::Deployed;
 pub use instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 pub use jaas_file::JaasFile;
 pub use kubernetes::bitnami::{BitnamiRelease, ChartValue, Lack};
@@ -106,7 +104,6 @@ pub use kubernetes::invalid::{Flaw, InvalidField, InvalidObject};
 pub use kubernetes::network_policy::{Labels, NetworkPolicy, Peer, Rule};
 pub use kubernetes::operator::{Member, Operator};
 pub use kubernetes::pod::{MissingKey, Pod, PodCommand, StatefulSet};
-pub use kubernetes::pod_names::ordinary_service_in;
 pub use kubernetes::resources::Resources;
 pub use kubernetes::service::{Service, ServiceLink, ServicePort};
 pub use kubernetes::strimzi::{
@@ -115,27 +112,20 @@ pub use kubernetes::strimzi::{
 };
 pub use kubernetes::topic::TopicResource;
 pub use kubernetes::volume::{Backing, PodVolume, VolumeClaim};
-pub use listed_doubt::{Aspect, Doubt};
 pub use login::{Answer, Login, Misfit, Module, OwnLogin, Refusal};
 pub use naming::Naming;
 pub use neighbour::{Link, Neighbour};
-pub use node::{
-    AdvertisedListener, InterBroker, Known, Lookup, Meta, Node, forget_answers, image_facts,
-    is_between_brokers, set_image_facts,
-};
+pub use node::{AdvertisedListener, InterBroker, Known, Lookup, Meta, Node};
 pub use paths::{Absent, Paths};
 pub use place::index::Places;
-pub use place::{Resolved, Through, is_local, port_variables, project_of};
+pub use place::{Resolved, Through, is_local};
 pub use probe::{Action, Probe};
-pub use release::{describe_release, newer_release, newer_series};
 pub use saved::{Invisible, Saved};
 pub use scripts::{Download, ScriptFile, Scripts, Start};
-pub use siblings::is_parked;
 pub use stack::Stack;
 pub use table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Ref, Table};
 pub use tables::{
     Cluster, ClusterGroup, Clusters, Document, DocumentKind, Loaded, Model, cluster_of, gap, given,
-    is_finished,
 };
 pub use unread::{Excerpt, Form, LooseLimit, Unread};
 pub use variant::{Variant, VariantKind, Variants};

@@ -181,7 +181,6 @@ impl Node {
     }
 
     /// Where the password of a `user` is written, given the PLAIN `module` of the listener. For Bitnami, the list of all passwords.
-    #[doc(hidden)]
     pub fn written_password<'n>(
         &'n self,
         listener: &str,

@@ -5,12 +5,14 @@ use crate::tables::Model;
 use reading::container::Variable;
 use reading::words::starts_with_any;
 
-/// The variable of a Connect worker or an application, in a container that only runs a broker.
-pub fn producer_variable<'m>(model: &'m Model, node: &Node) -> Option<&'m Variable> {
-    let process = model.process(node.process?).filter(|own| node.image_known && own.build.is_none())?;
-    process.environment.iter().find(|variable| {
-        let name = variable.name.as_str();
-        name.ends_with("MAX_REQUEST_SIZE")
-            && starts_with_any(name, &["CONNECT_", "PRODUCER_", "SPRING_KAFKA_"])
-    })
+impl Model {
+    /// The variable of a Connect worker or an application, in a container that only runs a broker.
+    pub fn misplaced_producer_variable(&self, node: &Node) -> Option<&Variable> {
+        let process = self.process(node.process?).filter(|own| node.image_known && own.build.is_none())?;
+        process.environment.iter().find(|variable| {
+            let name = variable.name.as_str();
+            name.ends_with("MAX_REQUEST_SIZE")
+                && starts_with_any(name, &["CONNECT_", "PRODUCER_", "SPRING_KAFKA_"])
+        })
+    }
 }

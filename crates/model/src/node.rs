@@ -4,16 +4,19 @@ use std::fmt;
 use std::sync::{Arc, OnceLock};
 
 use crate::entry::Entry;
-use crate::host::{Host, OtherFile};
+use crate::handling::Handling;
+use crate::host::{Host, Numbering, OtherFile};
+use crate::inputs::Parts;
 use crate::jaas_file::JaasFile;
 use crate::kubernetes::operator::Member;
 use crate::mention::Mention;
 use crate::saved::Invisible;
+use crate::scripted::Scripted;
 use crate::stack::Stack;
 use crate::table::{NodeRef, ProcessRef};
 use crate::witness::Evidence;
 use knowledge::image::dockerfile::Built;
-use knowledge::image::{self, Facts, Image, MissingId};
+use knowledge::image::{self, Facts, Family, Image, MissingId};
 use knowledge::kafka::catalog::{self, Scope};
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use knowledge::kafka::listener::{
@@ -25,6 +28,7 @@ use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::voter::{ReadVoters, Voters};
 use knowledge::kafka::{address, list, provider};
 use knowledge::script::{Certificate, Format, PossibleEdits, ServerStart};
+use reading::compose::Build;
 use reading::container::{Gap, Variable};
 use reading::properties::Properties;
 use reading::sort::Order as _;
@@ -124,6 +128,8 @@ pub struct Node {
     pub folder: String,
     /// The container image, if the node runs in one.
     pub image: Image,
+    /// What is known about that image.
+    pub image_facts: &'static Facts,
     /// The span of the image's name, if the image is unknown and its variables are interpreted by their naming convention.
     pub unknown_image: Option<Span>,
     /// False for a container whose image is unknown. Such an image may contain more settings.
@@ -141,13 +147,10 @@ pub struct Node {
     /// For a node with a `host`: the name that all nodes of the same template share.
     pub template: Option<String>,
     /// The alias that cp-ansible is told to use for the node's host, if cp-ansible also generates the voters.
-    #[doc(hidden)]
     pub alias: Option<Box<Text>>,
     /// Set if the node's systemd unit starts Kafka with another property file than the node's own.
-    #[doc(hidden)]
     pub other_file: Option<Box<OtherFile>>,
     /// If the node is only incomplete because an installer adds settings: the keys that the installer never adds.
-    #[doc(hidden)]
     pub never_added: &'static [&'static str],
     /// The settings that Kafka gets, each with its origin.
     pub settings: KafkaSettings,
@@ -183,7 +186,6 @@ pub struct Node {
     /// The JAAS file of the node's JVM, if the JVM options name one that is available.
     pub jaas: Option<Box<JaasFile>>,
     /// If all hosts of a group get the node's template unchanged: the span of the quorum setting, which lists that group.
-    #[doc(hidden)]
     pub quorum_of_group: Option<Span>,
     /// The certificate in the node's key store, if that is a PEM file among the checked files.
     pub certificate: Option<Box<Certificate>>,
@@ -199,11 +201,42 @@ pub struct Node {
     pub run_volumes: Vec<Text>,
     /// The network stack that the node runs in.
     pub stack: Stack,
+    /// Whether all mounts of the node's container are listed, and its start adds no file. Some variables may still be unknown.
+    pub shows_all_files: bool,
+    /// Whether the user has changed the image's scripts, but only in a way that leaves all settings as they are.
+    pub has_known_patch: bool,
+    /// Whether the container's command only runs the image's start script if a test passes.
+    pub has_guard: bool,
+    /// Whether a `server.properties` saved from the running node has filled in its settings. If so, it has no unknown settings.
+    pub is_finished: bool,
+    /// For a saved controller that replaces a container which does not publish its port: the place of that container.
+    pub unpublished_by: Option<Span>,
+    /// Whether the node's file is named like a copy and repeats another node, but seems to be meant for a node of its own.
+    pub is_assumed_copy: bool,
+    /// If the node is only in its cluster by a guess: the first node of the group that joined with it. See [`crate::guessed_joins`].
+    pub joined_by_guess: Option<NodeRef>,
+    /// Whether the node runs outside containers, in a setup that contains a JAAS file with a `KafkaServer` section.
+    pub is_beside_jaas_file: bool,
+    /// For a controller whose file several containers mount and start in an unknown way: the ids of the voters that are named like
+    /// those containers.
+    pub mounted_by_voters: Vec<i32>,
+    /// Set if the node's template numbers the hosts of one group twice: for the node ids and for the voters.
+    pub numbering: Option<Numbering>,
+    /// The places where the node uses a variable that has no value because `.env` is missing, each with the example file that sets it.
+    pub set_in_examples: Vec<(Span, String)>,
+    /// What scripts probably do on the node's machine.
+    pub scripted: Scripted,
+    /// The side effects of deploying and starting the node.
+    pub handling: Handling,
+    /// The base images of the node's image, if they are also built from these files. Only collected for a plan.
+    pub base_images: Vec<(Text, Build)>,
+    /// Everything that reaches the node, such as variables and files. Only collected for a plan.
+    pub inputs: Parts,
     /// A cache of parsed settings that many rules need. It is filled on first use, when the settings are complete.
     pub known: Known,
 }
 
-/// A node's cache of values that are computed from its settings, and a few facts that the loader sets.
+/// A node's cache of values that are computed from its settings.
 #[derive(Debug, Default)]
 pub struct Known {
     id: OnceLock<Option<i32>>,
@@ -217,45 +250,6 @@ pub struct Known {
     of_quorum: OnceLock<Option<Box<[bool]>>>,
     is_plaintext: OnceLock<bool>,
     pub(crate) machine: OnceLock<Option<String>>,
-    /// The facts about the node's image, set by the loader. They are here because `Node` and `Image` were released without private
-    /// fields.
-    image: Option<&'static Facts>,
-    /// Whether the files show everything that the container gets; see `container_files`. Set by the loader.
-    pub(crate) shows_all_files: bool,
-    /// Whether the user has changed the image's scripts, but only in a known way. Set by the loader.
-    pub(crate) has_known_patch: bool,
-    /// Whether the container's command only runs the image's start script if a test passes. Set by the loader.
-    pub(crate) has_guard: bool,
-}
-
-/// The facts about the image of a node.
-#[inline]
-pub fn image_facts(node: &Node) -> &'static Facts {
-    match node.known.image {
-        // `image` is public, so a program may have changed it since.
-        Some(facts) if facts.family == node.image.family => facts,
-        _ => image::of_family(node.image.family),
-    }
-}
-
-/// Clears the values that were cached from the settings of a node. Call this whenever the settings change.
-pub fn forget_answers(node: &mut Node) {
-    let Known { image, shows_all_files, has_known_patch, has_guard, .. } = node.known;
-    node.known = Known { image, shows_all_files, has_known_patch, has_guard, ..Known::default() };
-}
-
-/// Records which image a node runs.
-pub fn set_image_facts(node: &mut Node, facts: &'static Facts) {
-    node.image.family = facts.family;
-    node.known.image = Some(facts);
-}
-
-/// Whether `listener` is the inter-broker listener of `node`. If the choice is unknown, a node's only broker listener must be it.
-pub fn is_between_brokers(node: &Node, listener: &str) -> bool {
-    match node.inter_broker() {
-        Some(chosen) => chosen.name() == listener,
-        None => matches!(node.broker_listeners().as_deref(), Some([only]) if only.name == listener),
-    }
 }
 
 /// How the inter-broker listener is chosen.
@@ -316,6 +310,7 @@ impl Node {
             files: Vec::new(),
             folder: folder.to_owned(),
             image: Image::unknown(),
+            image_facts: image::of_family(Family::Unknown),
             unknown_image: None,
             image_known: true,
             versions,
@@ -350,6 +345,21 @@ impl Node {
             invisible: Vec::new(),
             run_volumes: Vec::new(),
             stack: Stack::SomeHost,
+            shows_all_files: false,
+            has_known_patch: false,
+            has_guard: false,
+            is_finished: false,
+            unpublished_by: None,
+            is_assumed_copy: false,
+            joined_by_guess: None,
+            is_beside_jaas_file: false,
+            mounted_by_voters: Vec::new(),
+            numbering: None,
+            set_in_examples: Vec::new(),
+            scripted: Scripted::default(),
+            handling: Handling::default(),
+            base_images: Vec::new(),
+            inputs: Parts::new(),
             known: Known::default(),
         }
     }
@@ -367,7 +377,7 @@ impl Node {
             self.settings.set(Setting { value, overrides: Vec::new(), ..setting });
         }
         self.incomplete.get_or_insert(Gap { span, why });
-        forget_answers(self);
+        self.forget_answers();
     }
 
     /// Makes references such as `${file:…}` in the settings unknown, because a config provider resolves them when Kafka starts.
@@ -383,7 +393,7 @@ impl Node {
     /// Replaces the node's settings, and clears the values that were cached from them.
     pub fn replace_settings(&mut self, settings: KafkaSettings) {
         self.settings = settings;
-        forget_answers(self);
+        self.forget_answers();
     }
 
     /// What is known about a server key of the node.
@@ -409,7 +419,6 @@ impl Node {
     }
 
     /// Why the node may have more settings, unless the reason is that an installer adds them.
-    #[doc(hidden)]
     pub fn owners_gap(&self) -> Option<&Gap> {
         if self.never_added.is_empty() { self.incomplete.as_ref() } else { None }
     }
@@ -426,7 +435,7 @@ impl Node {
                 self.process.is_none()
                     || self.member.is_some()
                     || self.sample.is_some()
-                    || self.known.has_known_patch
+                    || self.has_known_patch
                     || self.settings.iter().any(|s| s.origin == Origin::File)
             }
         }
@@ -552,7 +561,6 @@ impl Node {
     }
 
     /// The cluster id that the first run of the node's Ansible playbook produces, if the id is otherwise unknown.
-    #[doc(hidden)]
     pub fn first_id(&self) -> Option<&crate::host::FirstId> {
         let [ClusterId { value: IdValue::Unknown, source, .. }] = *self.cluster_ids else { return None };
         let config = self.formats.first().and_then(|format| format.config.as_ref()?.known());
@@ -660,6 +668,25 @@ impl Node {
         match self.id() {
             Some(id) => Mention { name: &self.name, id: &format!(" (id {id})") }.to_string(),
             None => self.to_string(),
+        }
+    }
+
+    /// Clears the values that were cached from the settings of a node. Call this whenever the settings change.
+    pub fn forget_answers(&mut self) {
+        self.known = Known::default();
+    }
+
+    /// Records which image a node runs.
+    pub fn set_image_facts(&mut self, facts: &'static Facts) {
+        self.image.family = facts.family;
+        self.image_facts = facts;
+    }
+
+    /// Whether `listener` is the inter-broker listener of `node`. If the choice is unknown, a node's only broker listener must be it.
+    pub fn is_between_brokers(&self, listener: &str) -> bool {
+        match self.inter_broker() {
+            Some(chosen) => chosen.name() == listener,
+            None => matches!(self.broker_listeners().as_deref(), Some([only]) if only.name == listener),
         }
     }
 }

@@ -7,12 +7,9 @@ use std::collections::BTreeMap;
 
 use crate::kubernetes::operator::Member;
 use crate::node::Node;
-use crate::quorum;
-use crate::stage::{Stage, Stages};
 use crate::storage::disks::Disk;
 use crate::table::{DeploymentRef, NodeRef};
 use crate::tables::Model;
-use crate::unused_files::may_be_unused;
 use knowledge::kafka::address;
 use reading::by_name::for_two_hosts;
 use reading::hash::{HashMap, HashSet};
@@ -30,13 +27,13 @@ const SIGNS: [Sign; 14] = [
     |_, node| in_pool(node, |member| path::file_name(&member.cluster)),
     |_, node| in_pool(node, |_| &node.folder),
     // Each host may have a volume of the same name.
-    |model, node| disks(model, node).into_iter().map(|disk| format!("{disk} {}", node.name)).collect(),
-    disks,
+    |model, node| model.disks_of(node).into_iter().map(|disk| format!("{disk} {}", node.name)).collect(),
+    Model::disks_of,
     |_, node| vec![node.name.clone()],
     // The stages have moved to another folder.
     |model, node| {
         Vec::from_iter(
-            Stage::of(model, node).map(|stage| format!("{} {}", stage.name, own_name(model, node))),
+            model.stage_of(node.process).map(|stage| format!("{} {}", stage.name, own_name(model, node))),
         )
     },
     // A name only has as much of its path as it needs, so another file may change it.
@@ -45,7 +42,7 @@ const SIGNS: [Sign; 14] = [
     |model, node| in_last_folders(model, node, 2),
     |model, node| in_last_folders(model, node, 1),
     // Another tool has other names for what runs on the same machine.
-    |_, node| machine_names(node).iter().map(|name| format!("{name} {:?}", node.roles())).collect(),
+    |_, node| node.machine_names().iter().map(|name| format!("{name} {:?}", node.roles())).collect(),
     // The file has another name, and the node another address.
     |model, node| {
         model
@@ -70,7 +67,7 @@ const SIGNS: [Sign; 14] = [
 /// The earlier node for each later one that has one.
 pub fn pair<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &'m Node> {
     // Stages have the same disks and addresses, so each is only compared with its earlier self.
-    let (then, now) = (Stages::of(before), Stages::of(after));
+    let (then, now) = (&before.compose.stages, &after.compose.stages);
     let mut pairs = taken_over_by_containers(before, after);
     for (is, was) in
         now.earlier.iter().filter(|(is, was)| now.all.contains_key(is) || then.all.contains_key(was))
@@ -84,9 +81,11 @@ pub fn pair<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &'m Nod
     let new = after.nodes.iter().filter(|node| !pairs.contains_key(&node.at)).collect();
     let continued: HashSet<&DeploymentRef> = now.earlier.values().collect();
     for (is, was) in by_signs(before, old, after, new) {
-        let is_in_stage = after.node(is).is_some_and(|node| Stage::of(after, node).is_some());
-        let is_of_other_stage =
-            Stage::of(before, was).and(was.process).is_some_and(|at| continued.contains(&at.deployment));
+        let is_in_stage = after.node(is).is_some_and(|node| after.stage_of(node.process).is_some());
+        let is_of_other_stage = before
+            .stage_of(was.process)
+            .and(was.process)
+            .is_some_and(|at| continued.contains(&at.deployment));
         let is_other_kind =
             after.node(is).is_some_and(|node| are_in_other_kinds_of_stage(before, was, after, node));
         if !(is_in_stage && is_of_other_stage || is_other_kind) {
@@ -98,13 +97,13 @@ pub fn pair<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &'m Nod
 
 /// Whether an earlier node is in a [superseded](Stages::superseded) project.
 pub(crate) fn is_superseded(old: &Node, after: &Model) -> bool {
-    old.process.is_some_and(|at| Stages::of(after).superseded.contains(&at.deployment))
+    old.process.is_some_and(|at| after.compose.stages.superseded.contains(&at.deployment))
 }
 
 /// Whether only one of two nodes in the same folder is in an assumed stage, or in a trial stage. Such a stage comes and goes with an
 /// overlay, and does not take the place of another one.
 fn are_in_other_kinds_of_stage(before: &Model, old: &Node, after: &Model, new: &Node) -> bool {
-    let stages = Stage::of(before, old).zip(Stage::of(after, new));
+    let stages = before.stage_of(old.process).zip(after.stage_of(new.process));
     old.folder == new.folder && stages.is_some_and(|(was, is)| was.kind != is.kind)
 }
 
@@ -126,7 +125,7 @@ fn taken_over_by_containers<'m>(before: &'m Model, after: &Model) -> HashMap<Nod
         let mut keys = addresses(new).zip(new.id().into_iter().cycle());
         if let Some([old]) = keys.find_map(|key| owners.get(&key)).map(Vec::as_slice)
             && old.process.is_none()
-            && !may_be_unused(before, old)
+            && !before.may_be_unused(old)
             && taken.insert(old.at)
         {
             pairs.insert(new.at, *old);
@@ -143,7 +142,7 @@ fn has_address_of_machine(model: &Model, node: &Node) -> bool {
     let is_service = |host: &str| {
         process.instance.endpoints.iter().any(|own| own.host.as_str().eq_ignore_ascii_case(host))
     };
-    let is_one_of_several = quorum::spans_hosts(node) && model.nodes_of(at.deployment).count() == 1;
+    let is_one_of_several = node.quorum_spans_hosts() && model.nodes_of(at.deployment).count() == 1;
     is_one_of_several || addresses(node).all(|own| !is_service(address::host_of(&own)))
 }
 
@@ -175,12 +174,12 @@ fn by_signs<'m>(
 /// False if `new` cannot get the disks of `old`, whatever else they have in common.
 fn may_be_same(before: &Model, old: &Node, after: &Model, new: &Node) -> bool {
     // A service may have been removed, while its file stayed behind.
-    if old.process.is_some() && may_be_unused(after, new) {
+    if old.process.is_some() && after.may_be_unused(new) {
         return false;
     }
     let are_on_hosts = (old.host.is_some() && new.host.is_some()) || for_two_hosts(&old.folder, &new.folder);
     if are_on_hosts && !before.is_pod(old) && !after.is_pod(new) {
-        let (was, is) = (machine_names(old), machine_names(new));
+        let (was, is) = (old.machine_names(), new.machine_names());
         return was.is_empty() || is.is_empty() || is.iter().any(|name| was.contains(name));
     }
 
@@ -220,22 +219,24 @@ fn in_last_folders(model: &Model, node: &Node, count: usize) -> Vec<String> {
     vec![format!("{folders:?} {} {ordinal:?}", own_name(model, node))]
 }
 
-/// A name for each lasting directory of a node. A path only says something together with the machine.
-pub fn disks(model: &Model, node: &Node) -> Vec<String> {
-    if let Some(member) = node.member.as_ref().filter(|member| member.keeps_data) {
-        let namespace = member.object.namespace.as_ref().map_or("", Text::as_str);
-        return vec![format!("the claims of {namespace}/{} {}", own_name(model, node), member.ordinal)];
-    }
-
-    let machine = || addresses(node).next().map(|own| address::host_of(&own).to_owned());
-    let lasting = model.data_dirs(node).into_iter().filter(|dir| dir.lasts());
-    let named = lasting.map(|dir| match dir.disk {
-        Disk::Machine if node.process.is_none() => {
-            format!("{dir} on {}", machine().unwrap_or_else(|| node.folder.clone()))
+impl Model {
+    /// A name for each lasting directory of a node. A path only says something together with the machine.
+    pub fn disks_of(&self, node: &Node) -> Vec<String> {
+        if let Some(member) = node.member.as_ref().filter(|member| member.keeps_data) {
+            let namespace = member.object.namespace.as_ref().map_or("", Text::as_str);
+            return vec![format!("the claims of {namespace}/{} {}", own_name(self, node), member.ordinal)];
         }
-        _ => dir.to_string(),
-    });
-    named.collect()
+
+        let machine = || addresses(node).next().map(|own| address::host_of(&own).to_owned());
+        let lasting = self.data_dirs(node).into_iter().filter(|dir| dir.lasts());
+        let named = lasting.map(|dir| match dir.disk {
+            Disk::Machine if node.process.is_none() => {
+                format!("{dir} on {}", machine().unwrap_or_else(|| node.folder.clone()))
+            }
+            _ => dir.to_string(),
+        });
+        named.collect()
+    }
 }
 
 /// The addresses by which it says that other machines reach it.
@@ -247,16 +248,18 @@ fn addresses(node: &Node) -> impl Iterator<Item = String> {
     })
 }
 
-/// What its listeners, its own entry among the voters and its inventory call its machine.
-pub fn machine_names(node: &Node) -> Vec<String> {
-    let own_voter = || node.voters()?.1.get(node.id()?)?.host();
-    let mut others = Vec::from_iter(node.is_controller().then(own_voter).flatten());
-    others.extend(node.host.as_ref().and_then(|host| host.address.as_deref()));
-    others.retain(|name| names_machine(name));
-    others.extend(node.host.as_ref().map(|host| host.name.as_str()));
+impl Node {
+    /// What its listeners, its own entry among the voters and its inventory call its machine.
+    pub fn machine_names(&self) -> Vec<String> {
+        let own_voter = || self.voters()?.1.get(self.id()?)?.host();
+        let mut others = Vec::from_iter(self.is_controller().then(own_voter).flatten());
+        others.extend(self.host.as_ref().and_then(|host| host.address.as_deref()));
+        others.retain(|name| names_machine(name));
+        others.extend(self.host.as_ref().map(|host| host.name.as_str()));
 
-    let of_listeners = addresses(node).map(|own| address::host_of(&own).to_owned());
-    of_listeners.chain(others.into_iter().map(|name| address::lower(name).into_owned())).collect()
+        let of_listeners = addresses(self).map(|own| address::host_of(&own).to_owned());
+        of_listeners.chain(others.into_iter().map(|name| address::lower(name).into_owned())).collect()
+    }
 }
 
 fn names_machine(host: &str) -> bool {

@@ -23,20 +23,20 @@ impl Node {
         self.evidence.reserve_exact(1);
         self.evidence.push(evidence);
     }
-}
 
-/// The release that the files name for a node, if the catalog does not have it yet.
-pub fn newer_release(node: &Node) -> Option<NewerRelease> {
-    let evidence = node.evidence.first().filter(|_| node.is_release_told())?;
-    NewerRelease::named_in(&evidence.words, node.versions)
-}
+    /// The release that the files name for a node, if the catalog does not have it yet.
+    pub fn newer_release(&self) -> Option<NewerRelease> {
+        let evidence = self.evidence.first().filter(|_| self.is_release_told())?;
+        NewerRelease::named_in(&evidence.words, self.versions)
+    }
 
-/// The releases that a node may run, for people. One that is newer than the catalog keeps its own number.
-pub fn describe_release(node: &Node) -> String {
-    newer_release(node).map_or_else(|| node.versions.describe(), |newer| newer.to_string())
-}
+    /// The releases that a node may run, for people. One that is newer than the catalog keeps its own number.
+    pub fn describe_release(&self) -> String {
+        self.newer_release().map_or_else(|| self.versions.describe(), |newer| newer.to_string())
+    }
 
-/// The release of a node, if it may have settings that the catalog lacks.
-pub fn newer_series(node: &Node) -> Option<NewerRelease> {
-    newer_release(node).filter(|newer| newer.is_new_series())
+    /// The release of a node, if it may have settings that the catalog lacks.
+    pub fn newer_series(&self) -> Option<NewerRelease> {
+        self.newer_release().filter(|newer| newer.is_new_series())
+    }
 }

@@ -19,7 +19,6 @@ pub struct ScriptFile {
     /// Its commands. Those of a unit include its drop-in files.
     pub parsed: Arc<Script>,
     /// The same without those that only show a message. Checks ask these.
-    #[doc(hidden)]
     pub actions: Arc<Script>,
     /// Each `key=value` of a unit, then those of its drop-in files.
     pub settings: Vec<(String, Text)>,
@@ -129,7 +128,6 @@ impl Scripts {
     }
 
     /// Those with a command that gives rights to users.
-    #[doc(hidden)]
     pub fn granting(&self) -> impl Iterator<Item = &ScriptFile> {
         self.granting.iter().filter_map(|at| self.rows.get(*at))
     }

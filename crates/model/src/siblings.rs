@@ -1,8 +1,7 @@
 //! Looks up the nodes that come from one workload, such as the pods of a StatefulSet.
 
+use crate::doubts::Aspect;
 use crate::doubts::{About, Target};
-use crate::inferred::Inferred;
-use crate::listed_doubt::Aspect;
 use crate::node::Node;
 use crate::table::ProcessRef;
 use crate::tables::Model;
@@ -74,13 +73,13 @@ impl Model {
         let first = (0..own.process).rev().take_while(belongs).last().unwrap_or(own.process);
         (first..).take_while(belongs).filter_map(|index| self.node_of(at(index))).collect()
     }
-}
 
-/// Is it scaled to zero, while no command scales it up?
-pub fn is_parked(model: &Model, node: &Node) -> bool {
-    if model.replicas(node) != Some(0) || model.is_in_doubt(node, Aspect::Count, None) {
-        return false;
+    /// Is the node scaled to zero, while no command scales it up?
+    pub fn is_parked(&self, node: &Node) -> bool {
+        if self.replicas(node) != Some(0) || self.is_in_doubt(node, Aspect::Count, None) {
+            return false;
+        }
+        let mut own = self.doubts.about(Target::Node(node.at));
+        !own.any(|doubt| doubt.about == About::Aspect(Aspect::Count))
     }
-    let mut own = Inferred::of(model).doubts.about(Target::Node(node.at));
-    !own.any(|doubt| doubt.about == About::Aspect(Aspect::Count))
 }

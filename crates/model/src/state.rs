@@ -34,10 +34,12 @@ pub enum Owner {
     Taken,
 }
 
-/// The listeners under which others know a node, in the spelling of [`address_of`].
-pub fn address_in_files(node: &Node) -> Option<String> {
-    let (setting, _) = node.advertised().or(node.listeners())?;
-    address_of(setting.value.known()?)
+impl Node {
+    /// The listeners under which others know a node, in the spelling of [`address_of`].
+    pub fn address_in_files(&self) -> Option<String> {
+        let (setting, _) = self.advertised().or(self.listeners())?;
+        address_of(setting.value.known()?)
+    }
 }
 
 /// One spelling for a list of listeners. `None` if it names no host, and so would fit any node.

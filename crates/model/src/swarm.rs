@@ -1,46 +1,46 @@
 //! Whether a service runs in Docker Swarm.
 
 use crate::deployment::Process;
-use crate::inferred::Inferred;
 use crate::instance::Instance;
 use crate::launch::StackDeploy;
 use crate::node::Node;
-use crate::stage::Stages;
 use crate::table::{DeploymentRef, ProcessRef};
 use crate::tables::Model;
 use reading::compose::Network;
 use reading::source::Span;
 use reading::text::Text;
 
-/// The place that shows that a service runs in Swarm: a key that only Swarm uses, or else the command that deploys it.
-/// A command is no evidence if the project is also started with Compose.
-pub fn evidence(model: &Model, service: ProcessRef) -> Option<Span> {
-    let key = model.process(service)?.workload().swarm;
-    let command = deploy_command(model, service.deployment).filter(|command| !command.is_also_for_compose);
-    key.or(command.map(|command| command.span))
-}
+impl Model {
+    /// The place that shows that a service runs in Swarm: a key that only Swarm uses, or else the command that deploys it.
+    /// A command is no evidence if the project is also started with Compose.
+    pub fn swarm_evidence(&self, service: ProcessRef) -> Option<Span> {
+        let key = self.process(service)?.workload().swarm;
+        let command = self.stack_deploy(service.deployment).filter(|command| !command.is_also_for_compose);
+        key.or(command.map(|command| command.span))
+    }
 
-/// Whether there is [`evidence`] that a node runs in Swarm.
-pub fn is_in_swarm(model: &Model, node: &Node) -> bool {
-    node.process.is_some_and(|service| evidence(model, service).is_some())
-}
+    /// Whether there is [`Model::swarm_evidence`] that a node runs in Swarm.
+    pub fn is_in_swarm(&self, node: &Node) -> bool {
+        node.process.is_some_and(|service| self.swarm_evidence(service).is_some())
+    }
 
-/// The command that deploys a project as a stack, also if the project is started with Compose as well.
-pub fn deploy_command(model: &Model, project: DeploymentRef) -> Option<&StackDeploy> {
-    Inferred::of(model).stacks.get(&project)
-}
+    /// The command that deploys a project as a stack, also if the project is started with Compose as well.
+    pub fn stack_deploy(&self, project: DeploymentRef) -> Option<&StackDeploy> {
+        self.deployments.get(project)?.stack_deploy.as_deref()
+    }
 
-/// Whether a command deploys the node's service to Swarm, where the name of the service leads to a load balancer.
-pub fn has_virtual_address(model: &Model, node: &Node) -> bool {
-    let Some((at, service)) = node.process.zip(model.process_of(node)) else { return false };
-    let starts = Stages::of(model).starts.get(&at.deployment);
-    let mut unbalanced = starts.into_iter().flat_map(|starts| &starts.without_load_balancer);
-    deploy_command(model, at.deployment).is_some() && !unbalanced.any(|name| name == service.name.as_str())
-}
+    /// Whether a command deploys the node's service to Swarm, where the name of the service leads to a load balancer.
+    pub fn has_virtual_address(&self, node: &Node) -> bool {
+        let Some((at, service)) = node.process.zip(self.process_of(node)) else { return false };
+        let starts = self.compose.stages.starts.get(&at.deployment);
+        let mut unbalanced = starts.into_iter().flat_map(|starts| &starts.without_load_balancer);
+        self.stack_deploy(at.deployment).is_some() && !unbalanced.any(|name| name == service.name.as_str())
+    }
 
-/// Whether the node runs in Swarm, even if Compose starts it as well.
-pub fn may_be_in_swarm(model: &Model, node: &Node) -> bool {
-    is_in_swarm(model, node) || node.process.is_some_and(|at| deploy_command(model, at.deployment).is_some())
+    /// Whether the node runs in Swarm, even if Compose starts it as well.
+    pub fn may_be_in_swarm(&self, node: &Node) -> bool {
+        self.is_in_swarm(node) || node.process.is_some_and(|at| self.stack_deploy(at.deployment).is_some())
+    }
 }
 
 /// The name of the network `host`, if the instance is attached to it. That is how a stack uses the network of its machines.
@@ -50,12 +50,14 @@ pub fn host_network<'n>(networks: &'n [Network], instance: &Instance) -> Option<
     attached.filter_map(|network| network.fixed_name.as_ref()).find(|name| name.known() == Some("host"))
 }
 
-/// The machine that the constraint `node.hostname == NAME` chooses for a service.
-pub fn pinned_host(service: &Process) -> Option<&str> {
-    let mut constraints =
-        service.other_options.iter().filter(|option| option.name == "deploy.placement.constraints");
-    constraints.find_map(|constraint| {
-        let (attribute, host) = constraint.value.known()?.split_once("==")?;
-        (attribute.trim() == "node.hostname").then_some(host.trim())
-    })
+impl Process {
+    /// The machine that the constraint `node.hostname == NAME` chooses for a service.
+    pub fn pinned_host(&self) -> Option<&str> {
+        let mut constraints =
+            self.other_options.iter().filter(|option| option.name == "deploy.placement.constraints");
+        constraints.find_map(|constraint| {
+            let (attribute, host) = constraint.value.known()?.split_once("==")?;
+            (attribute.trim() == "node.hostname").then_some(host.trim())
+        })
+    }
 }

@@ -63,13 +63,13 @@ pub struct Table<R, T> {
 
 impl<R: Ref, T> Table<R, T> {
     /// The row of `at`.
-    pub fn get(&self, at: impl IntoRef<R>) -> Option<&T> {
-        self.rows.get(at.into_ref().position())
+    pub fn get(&self, at: R) -> Option<&T> {
+        self.rows.get(at.position())
     }
 
     /// The same, to change it.
-    pub fn get_mut(&mut self, at: impl IntoRef<R>) -> Option<&mut T> {
-        self.rows.get_mut(at.into_ref().position())
+    pub fn get_mut(&mut self, at: R) -> Option<&mut T> {
+        self.rows.get_mut(at.position())
     }
 
     /// Adds a row.
@@ -179,22 +179,4 @@ pub struct BootstrapRef {
     pub client: usize,
     /// The position in its `bootstrap`.
     pub setting: usize,
-}
-
-/// A reference to a row, or its position.
-pub trait IntoRef<R> {
-    /// The reference.
-    fn into_ref(self) -> R;
-}
-
-impl<R: Ref> IntoRef<R> for R {
-    fn into_ref(self) -> R {
-        self
-    }
-}
-
-impl<R: Ref> IntoRef<R> for usize {
-    fn into_ref(self) -> R {
-        R::of(self)
-    }
 }

@@ -6,15 +6,16 @@ use std::sync::{Arc, OnceLock};
 use crate::application::ForeignSetting;
 use crate::applied::Applied;
 use crate::built_from::BuiltFrom;
-use crate::client::{Client, ClientKind, Tool, Topic};
+use crate::client::{Client, ClientKind, Tool, Topic, TopicFile};
+use crate::command_origin::Origin;
+use crate::compose::ComposeFacts;
 use crate::connector::Connector;
 use crate::deletions::Deletions;
 use crate::deployment::Deployment;
+use crate::doubts::Doubts;
 use crate::file_note::FileNote;
 use crate::finished::{Finished, View};
-use crate::handling::Handling;
-use crate::inferred::Inferred;
-use crate::kubernetes::admission::Admission;
+use crate::host::Hosts;
 use crate::kubernetes::bitnami::BitnamiRelease;
 use crate::kubernetes::resources::Index;
 use crate::kubernetes::topic::TopicResource;
@@ -24,17 +25,15 @@ use crate::node::Node;
 use crate::paths::Paths;
 use crate::place::index::Places;
 use crate::project_name::ProjectName;
-use crate::scripted::Scripted;
 use crate::scripts::Scripts;
-use crate::stage::{Stage, Stages};
-use crate::start_environment::StartEnvironment;
+use crate::selection::FileSelection;
+use crate::size_limits::SizeLimits;
+use crate::stage::Stage;
 use crate::storage::partly_known::HoleSources;
-use crate::strimzi_details::StrimziDetails;
 use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
-use crate::unknown_variable::UnknownVariable;
-use crate::unread::Unread;
+use crate::unread::{Excerpt, Unread};
 use knowledge::kafka::cluster_id::ClusterId;
-use knowledge::script::{DynamicSetting, Format, ScramUser};
+use knowledge::script::{DynamicSetting, Format, ScramUser, Script};
 use reading::compose::Problem;
 use reading::container::Gap;
 use reading::hash::{HashMap, HashSet};
@@ -55,6 +54,11 @@ pub struct Loaded {
     pub model: Model,
     /// Which nodes, clients and topics belong together.
     pub clusters: Clusters,
+    /// If there are files saved from running nodes: the same paths, loaded in the other views. The checks take them out.
+    pub other_views: Vec<(View, Loaded)>,
+    /// If a missing `.env` has an example: the same files without its values if this model has them, and the other way round. The
+    /// checks take it out.
+    pub counterpart: Option<Box<Loaded>>,
 }
 
 /// Everything that the checked files define: deployments, nodes, clients, topics and scripts.
@@ -64,54 +68,35 @@ pub struct Loaded {
 pub struct Model {
     /// Every deployment, with the processes that it runs.
     pub deployments: Table<DeploymentRef, Deployment>,
-    /// Deployments that represent the programs outside containers, so that doubts can refer to them. There is one for each
-    /// [setup](Model::setup) with such doubts.
-    pub hosts: HashMap<String, DeploymentRef>,
-    /// The firewalls of the hosts of inventories, by machine.
-    #[doc(hidden)]
-    pub firewalls: HashMap<String, Vec<crate::firewall::former::Firewall>>,
+    /// How the Compose projects are started.
+    pub compose: ComposeFacts,
+    /// The machines on which programs run outside containers.
+    pub hosts: Hosts,
+    /// The files with server settings that are not checked as nodes.
+    pub selection: FileSelection,
+    /// The reasons why what runs may differ from the files. They make findings and the results of the six checks less certain.
+    pub doubts: Doubts,
     /// Property files with Kafka configuration, for rules that check their text.
     pub documents: Vec<Document>,
     /// Every Kafka node.
     pub nodes: Table<NodeRef, Node>,
-    /// The side effects of deploying and starting each node.
-    handling: HashMap<NodeRef, Handling>,
-    /// The variables and profiles that each `docker compose up` passes to a project with nodes.
-    start_environments: HashMap<DeploymentRef, Vec<StartEnvironment>>,
-    /// The Compose variables without a known value, by the spans that use them for the ids or the voters of a node.
-    unknown_variables: HashMap<Span, UnknownVariable>,
     /// What the holes in the data locations of nodes stand for. Only collected when two revisions are compared.
-    #[doc(hidden)]
     pub hole_sources: HoleSources,
-    /// Facts that the loader inferred but could not prove.
-    pub(crate) inferred: Inferred,
     /// What the files saved from running nodes have added.
-    finished: Finished,
-    /// If there are files saved from running nodes: the models of the same paths in the other views. The checks take them out.
-    views: Vec<(View, Loaded)>,
-    /// See [`Loaded::counterpart`].
-    counterpart: Option<Box<Loaded>>,
-    /// The details of each Strimzi cluster, by its first node.
-    strimzi_details: HashMap<NodeRef, StrimziDetails>,
-    /// How the API server treats each Kubernetes deployment.
-    pub(crate) admissions: HashMap<DeploymentRef, Admission>,
+    pub finished: Finished,
     /// An index of the Kubernetes resources by name. Built on first use.
     pub(crate) kubernetes: OnceLock<Index>,
-    /// Everything that reaches the nodes, such as variables and files. Empty unless the model was loaded for a plan.
-    #[doc(hidden)]
-    pub inputs: crate::inputs::Inputs,
+    /// For a file that was not read, all files that count with it: the templates and values of a chart. Only collected for a plan.
+    pub unread_inputs: HashMap<FileId, Vec<crate::inputs::File>>,
     /// The commands and controllers that apply manifests and charts to Kubernetes.
-    applied: Applied,
+    pub applied: Applied,
     /// The Helm releases of Bitnami's Kafka chart.
     pub bitnami_releases: Vec<BitnamiRelease>,
     /// Further facts about the Helm charts that were rendered.
-    #[doc(hidden)]
     pub chart_notes: crate::kubernetes::charts::ChartNotes,
     /// The manifests with a syntax error that show no sign of a node.
-    #[doc(hidden)]
     pub broken_beside_nodes: HashSet<FileId>,
     /// The values in manifests that every overlay replaces.
-    #[doc(hidden)]
     pub replaced_values: BTreeSet<Span>,
     /// The overlays, values files and inventories.
     pub variants: crate::variant::Variants,
@@ -126,11 +111,13 @@ pub struct Model {
     pub foreign_settings: Vec<ForeignSetting>,
     /// Every topic that a command creates.
     pub topics: Vec<Topic>,
+    /// The property files with the settings of topics, by their cluster.
+    pub topic_files: HashMap<Option<ClusterRef>, Vec<TopicFile>>,
+    /// The message size limits that were only found by their names.
+    pub size_limits: SizeLimits,
     /// Every `KafkaTopic` resource.
-    #[doc(hidden)]
     pub topic_resources: Vec<TopicResource>,
     /// The deletions that the user has accepted.
-    #[doc(hidden)]
     pub deletions: Deletions,
     /// The Kafka tools, such as `kafka-topics`, that containers run against a broker.
     pub tools: Vec<Tool>,
@@ -145,22 +132,22 @@ pub struct Model {
     /// Problems in files that do not belong to any project.
     pub problems: Vec<Problem>,
     /// Mistakes in the files of Ansible, Helm and Kustomize.
-    #[doc(hidden)]
     pub slips: Vec<crate::slip::Slips>,
     /// What looks like a deployment, but was not read.
     pub unread: Vec<Unread>,
-    /// The size limits of producers that belong to no cluster.
-    #[doc(hidden)]
-    pub loose_limits: Vec<crate::unread::LooseLimit>,
-    /// What readers skipped to stay within a limit. Users of the library find this in the report.
-    #[doc(hidden)]
+    /// The settings that templates and scripts contain as literal text, file by file.
+    pub excerpts: Vec<Excerpt>,
+    /// `kraftlint:` comments in files that were only searched. One that seems unused may be needed by another run.
+    pub other_comments: Vec<Span>,
+    /// What readers skipped to stay within a limit.
     pub left_out: Vec<reading::container::Gap>,
     /// What exists at the paths that deployments mount or include.
     pub paths: Paths,
     /// Shell scripts, systemd units and makefiles.
     pub scripts: Scripts,
+    /// The parsed commands of scripts and pipelines, each with its origin. Read them through [`Model::all_scripts`].
+    pub commands: Vec<(Origin, Arc<Script>)>,
     /// The saved output of Kafka's tools, one for each `--state`.
-    #[doc(hidden)]
     pub states: Vec<crate::state::SavedState>,
 }
 
@@ -184,172 +171,44 @@ impl Model {
     pub fn node(&self, at: NodeRef) -> Option<&Node> {
         self.nodes.get(at)
     }
-}
 
-// A public field or method of `Model` would become part of the library's API, so these accessors are defined on the other types.
-impl Inferred {
-    /// The facts that the loader inferred for `model`.
-    pub fn of(model: &Model) -> &Inferred {
-        &model.inferred
+    /// Calls `update` with each of these nodes and the value that was found for it.
+    ///
+    /// A search borrows the whole model, so it collects its results first and stores them with this.
+    pub fn update_nodes<T>(&mut self, found: Vec<(NodeRef, T)>, mut update: impl FnMut(&mut Node, T)) {
+        for (at, value) in found {
+            if let Some(node) = self.nodes.get_mut(at) {
+                update(node, value);
+            }
+        }
     }
 
-    /// Like [`Inferred::of`], but mutable.
-    pub fn of_mut(model: &mut Model) -> &mut Inferred {
-        &mut model.inferred
-    }
-}
-
-impl Finished {
-    /// What the files saved from running nodes have added to `model`.
-    pub fn of(model: &Model) -> &Finished {
-        &model.finished
-    }
-
-    /// Like [`Finished::of`], but mutable.
-    pub fn of_mut(model: &mut Model) -> &mut Finished {
-        &mut model.finished
-    }
-}
-
-impl Loaded {
-    /// If a missing `.env` has an example: the same files without its values if this model has them, and the other way round. The
-    /// checks take it out.
-    #[doc(hidden)]
-    pub fn counterpart(&mut self) -> &mut Option<Box<Loaded>> {
-        &mut self.model.counterpart
-    }
-}
-
-impl View {
-    /// The models of the same files in the other views.
-    pub fn others(model: &mut Model) -> &mut Vec<(View, Loaded)> {
-        &mut model.views
-    }
-}
-
-/// Whether a `server.properties` saved from the running node has filled in its settings. If so, the node has no unknown settings.
-pub fn is_finished(model: &Model, node: &Node) -> bool {
-    model.finished.nodes.contains(&node.at)
-}
-
-impl Applied {
-    /// The commands and controllers that apply the manifests and charts of `model`.
-    pub fn of(model: &Model) -> &Applied {
-        &model.applied
-    }
-
-    /// Like [`Applied::of`], but mutable.
-    pub fn of_mut(model: &mut Model) -> &mut Applied {
-        &mut model.applied
-    }
-}
-
-impl Stages {
-    /// The stages of all Compose projects in `model`.
-    pub fn of(model: &Model) -> &Stages {
-        &model.inferred.stages
-    }
-}
-
-impl Stage {
-    /// The stage of the project that runs a container.
-    pub fn of_process(model: &Model, process: Option<ProcessRef>) -> Option<&Stage> {
-        Stages::of(model).all.get(&process?.deployment)
-    }
-
-    /// The stage of the project that runs a node.
-    pub fn of<'m>(model: &'m Model, node: &Node) -> Option<&'m Stage> {
-        Stage::of_process(model, node.process)
+    /// The stage of the Compose project that runs a container.
+    pub fn stage_of(&self, process: Option<ProcessRef>) -> Option<&Stage> {
+        self.compose.stages.all.get(&process?.deployment)
     }
 
     /// The stage of the first node of a cluster.
-    pub fn of_cluster<'m>(model: &'m Model, cluster: &Cluster) -> Option<&'m Stage> {
-        Stage::of(model, model.node(*cluster.nodes.first()?)?)
+    pub fn stage_of_cluster(&self, cluster: &Cluster) -> Option<&Stage> {
+        self.stage_of(self.node(*cluster.nodes.first()?)?.process)
     }
-}
 
-impl Launch {
     /// How the Compose project of a node is started.
-    pub fn of<'m>(model: &'m Model, node: &Node) -> Option<&'m Launch> {
-        model.inferred.launches.get(&node.process?.deployment)
-    }
-}
-
-impl StartEnvironment {
-    /// The environment of each known `docker compose up` of a project.
-    pub fn all(model: &Model, project: DeploymentRef) -> &[StartEnvironment] {
-        model.start_environments.get(&project).map_or(&[], Vec::as_slice)
+    pub fn launch_of(&self, node: &Node) -> Option<&Launch> {
+        self.compose.launches.get(&node.process?.deployment)
     }
 
-    /// Stores the environments of all projects in the model.
-    pub fn record(model: &mut Model, all: HashMap<DeploymentRef, Vec<StartEnvironment>>) {
-        model.start_environments = all;
-    }
-}
-
-impl UnknownVariable {
-    /// The unknown variable that Compose interpolates at `place`, in a node id, a cluster id or a list of controllers.
-    pub fn used_at(model: &Model, place: Span) -> Option<&UnknownVariable> {
-        model.unknown_variables.get(&place)
-    }
-
-    /// Stores the uses of all unknown variables in the model.
-    pub fn store_uses(model: &mut Model, all: HashMap<Span, UnknownVariable>) {
-        model.unknown_variables = all;
-    }
-}
-
-impl ProjectName {
     /// The name of the Compose project of a node.
-    pub fn of<'m>(model: &'m Model, node: &Node) -> Option<&'m ProjectName> {
-        model.inferred.project_names.get(&node.process?.deployment)
+    pub fn project_name(&self, node: &Node) -> Option<&ProjectName> {
+        self.compose.project_names.get(&node.process?.deployment)
     }
 
     /// The likeliest name of a node's project, on any platform.
-    pub fn likeliest<'m>(model: &'m Model, node: &Node) -> Option<&'m str> {
-        match ProjectName::of(model, node) {
+    pub fn likeliest_project_name(&self, node: &Node) -> Option<&str> {
+        match self.project_name(node) {
             Some(project) => project.name.as_deref(),
-            None => model.deployments.get(node.process?.deployment)?.name.as_deref(),
+            None => self.deployments.get(node.process?.deployment)?.name.as_deref(),
         }
-    }
-}
-
-impl Handling {
-    /// The side effects of deploying and starting a node. Empty if none were recorded.
-    pub fn of(model: &Model, node: NodeRef) -> &Handling {
-        static USUAL: OnceLock<Handling> = OnceLock::new();
-        model.handling.get(&node).unwrap_or_else(|| USUAL.get_or_init(Handling::default))
-    }
-
-    /// Like [`Handling::of`], but mutable.
-    pub fn of_mut(model: &mut Model, node: NodeRef) -> &mut Handling {
-        model.handling.entry(node).or_default()
-    }
-}
-
-impl StrimziDetails {
-    /// The details of the Strimzi cluster whose first node is `first`.
-    pub fn of(model: &Model, first: NodeRef) -> Option<&StrimziDetails> {
-        model.strimzi_details.get(&first)
-    }
-
-    /// Stores these details for the Strimzi cluster whose first node is `first`.
-    pub fn add_to(self, model: &mut Model, first: NodeRef) {
-        model.strimzi_details.insert(first, self);
-    }
-}
-
-impl Scripted {
-    /// What scripts probably do on the machine of a node.
-    pub fn of(model: &Model, node: NodeRef) -> &Scripted {
-        static NOTHING: Scripted =
-            Scripted { format: None, drawn_id: None, drawn_directories: None, firewalls: None };
-        model.inferred.scripted.get(&node).unwrap_or(&NOTHING)
-    }
-
-    /// Like [`Scripted::of`], but mutable.
-    pub fn of_mut(model: &mut Model, node: NodeRef) -> &mut Scripted {
-        model.inferred.scripted.entry(node).or_default()
     }
 }
 
@@ -443,7 +302,6 @@ pub struct Cluster {
     /// The users for SCRAM that commands may create in it.
     pub scram_users: Vec<ScramUser>,
     /// What Kafka's tools have said about it.
-    #[doc(hidden)]
     pub state: Option<Arc<reading::state::State>>,
 }
 

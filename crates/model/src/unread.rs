@@ -55,7 +55,7 @@ pub enum Form {
     LargeSource(usize),
 }
 
-/// A producer's `max.request.size`, where it is not known to which cluster that producer writes.
+/// A size limit that was found by its name, without the program that it belongs to.
 #[derive(Debug, Clone, Copy)]
 pub struct LooseLimit {
     /// Where it is set.

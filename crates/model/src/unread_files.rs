@@ -1,9 +1,8 @@
 //! Finds a `server.properties` in a container whose image generates its own file from variables. Kafka never reads such a file, so it
 //! is not a node.
 
-use crate::container_files::{copied, stock_image};
 use crate::deployment::Process;
-use crate::node::{Node, image_facts};
+use crate::node::Node;
 use crate::tables::Model;
 use reading::by_name;
 use reading::container::{Mount, MountSource};
@@ -13,14 +12,14 @@ impl Model {
     /// The mount, or the `COPY` in the node's Dockerfile, that provides a `server.properties` which the node's image ignores.
     pub fn unread_file<'m>(&'m self, node: &'m Node) -> Option<&'m Mount> {
         let entry = node.entry.as_ref()?;
-        if !entry.pristine || entry.file.is_some() || !image_facts(node).ignores_other_files {
+        if !entry.pristine || entry.file.is_some() || !node.image_facts.ignores_other_files {
             return None;
         }
 
         let process = self.process(node.process?)?;
-        stock_image(self, node)?;
+        self.stock_image(node)?;
 
-        let mut files = process.mounts.iter().chain(copied(node));
+        let mut files = process.mounts.iter().chain(node.copied_files());
         files.find(|mount| {
             is_config(mount) && !is_named(process, mount) && !is_for_format(node, process, mount)
         })

@@ -3,18 +3,20 @@
 use crate::Process;
 use reading::text::Text;
 
-/// The name, image, variables, mounts, ports and commands of a container.
-pub fn texts_of_container(process: &Process) -> Vec<&Text> {
-    let mut texts = vec![&process.name];
-    texts.extend([&process.image, &process.restart, &process.user, &process.memory].into_iter().flatten());
-    texts.extend(process.mounts.iter().map(|mount| &mount.target));
-    texts.extend(process.instance.ports.iter().map(|port| &port.text));
-    for variable in &process.environment {
-        texts.push(&variable.name);
-        texts.extend(&variable.value);
+impl Process {
+    /// The name, image, variables, mounts, ports and commands of a container.
+    pub fn texts(&self) -> Vec<&Text> {
+        let mut texts = vec![&self.name];
+        texts.extend([&self.image, &self.restart, &self.user, &self.memory].into_iter().flatten());
+        texts.extend(self.mounts.iter().map(|mount| &mount.target));
+        texts.extend(self.instance.ports.iter().map(|port| &port.text));
+        for variable in &self.environment {
+            texts.push(&variable.name);
+            texts.extend(&variable.value);
+        }
+        for command in [&self.command, &self.entrypoint, &self.health_test].into_iter().flatten() {
+            texts.extend(&command.words);
+        }
+        texts
     }
-    for command in [&process.command, &process.entrypoint, &process.health_test].into_iter().flatten() {
-        texts.extend(&command.words);
-    }
-    texts
 }

@@ -123,14 +123,18 @@ pub fn show(report: &Report, all: bool, out: &mut dyn io::Write) -> io::Result<(
     let views = Views::new(&report.sources);
     let clusters = report.clusters.iter().map(|c| cluster(c, report, Some((all, &views)))).collect();
     let doubts = report.clusters.iter().flat_map(|cluster| {
-        cluster.doubts.iter().map(|doubt| JsonDoubt {
-            cluster: &cluster.name,
-            about: doubt.about.name(),
-            subject: doubt.subject.as_deref(),
-            workload: doubt.workload.as_deref(),
-            file: report.sources.name(report.sources.origin(doubt.span).file),
-            start: report.sources.origin(doubt.span).start,
-            end: report.sources.origin(doubt.span).end,
+        cluster.doubts.iter().filter_map(|doubt| {
+            let (aspect, place) = doubt.evidence()?;
+            let place = report.sources.origin(place);
+            Some(JsonDoubt {
+                cluster: &cluster.name,
+                about: aspect.name(),
+                subject: doubt.subject.as_deref(),
+                workload: doubt.workload.as_deref(),
+                file: report.sources.name(place.file),
+                start: place.start,
+                end: place.end,
+            })
         })
     });
     print(&Show { version: 1, tool: TOOL, clusters, doubts: doubts.collect() }, out)

@@ -115,10 +115,11 @@ impl Page<'_, '_> {
             screen.beside("  ", &format!("Grouped this way because {}.", plain(line)));
         }
         for doubt in &cluster.doubts {
+            let Some((aspect, place)) = doubt.evidence() else { continue };
             let subject = doubt.subject.as_ref().map(|subject| format!(" ({subject})")).unwrap_or_default();
             let workload = doubt.workload.as_ref().map(|name| format!(" of {name}")).unwrap_or_default();
-            let what = format!("What may differ from the files: {}{subject}{workload}", doubt.about.name());
-            self.sheet.row(2, &plain(&what), &self.views.line(doubt.span));
+            let what = format!("What may differ from the files: {}{subject}{workload}", aspect.name());
+            self.sheet.row(2, &plain(&what), &self.views.line(place));
         }
     }
 

@@ -32,7 +32,7 @@ pub(super) fn meaning(
     if only_known_variables(pair, part) == Some(true) {
         return Meaning::Judged;
     }
-    let is_in_object = matches!(part.owner.map(Subject::of), Some(Subject::Object { .. }));
+    let is_in_object = matches!(part.owner.map(|part| &part.subject), Some(Subject::Object { .. }));
     if is_in_object && (pair.old.has_variable(path) || pair.new.has_variable(path)) {
         return fields::of_variable(pair, path);
     }
@@ -93,7 +93,7 @@ pub(in crate::plan) fn is_start_script(pair: &Pair<'_, '_>, part: &Changed<'_>) 
         let Some(whole) = Document::of(side.sources(), part.name, content).and_then(Document::whole) else {
             return false;
         };
-        side.handling().scripts.iter().any(|script| overlap(*script, whole))
+        side.node.handling.scripts.iter().any(|script| overlap(*script, whole))
     };
     part.old.is_none_or(|old| is_followed(pair.old, old))
         && part.new.is_none_or(|new| is_followed(pair.new, new))

@@ -56,9 +56,9 @@ pub(super) fn not_understood(pair: &Pair<'_, '_>) -> Vec<String> {
         keys.push("its start-up commands".to_owned());
     }
 
-    let (old, new) = (pair.old.handling(), pair.new.handling());
+    let (old, new) = (&pair.old.node.handling, &pair.new.node.handling);
     let owners = Vec::from_iter(
-        open.iter().filter_map(|difference| pair.parts.get(difference)?.owner).map(Subject::of),
+        open.iter().filter_map(|difference| pair.parts.get(difference)?.owner).map(|part| &part.subject),
     );
     for (service, commands) in &new.other_services {
         let is_named = owners.contains(&&Subject::Service(service.clone()));
@@ -143,7 +143,7 @@ fn of_start_on_host(pair: &Pair<'_, '_>, difference: &Difference) -> Meaning {
 
 /// An edit of the start is understood if it only touches commands that are.
 fn by_commands(pair: &Pair<'_, '_>) -> Meaning {
-    Meaning::judged_if(pair.old.handling().unknown_commands == pair.new.handling().unknown_commands)
+    Meaning::judged_if(pair.old.node.handling.unknown_commands == pair.new.node.handling.unknown_commands)
 }
 
 /// The rules about directories need to know the disks behind them, and take it that Kafka may write there.

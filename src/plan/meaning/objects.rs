@@ -3,12 +3,12 @@
 use super::fields::Keys;
 use super::{Meaning, is_added};
 use crate::plan::difference::{Difference, Shown, Values};
-use engine::cluster::inputs::{self, Part};
+use engine::cluster::inputs::Part;
 use engine::subject::Subject;
 
 /// For an object that comes or goes, or for a field of the `owner`. `None` if the field or the file decides.
 pub(super) fn meaning(owner: Option<&Part>, difference: &Difference) -> Option<Meaning> {
-    let (kind, field) = match (owner.map(Subject::of), &difference.subject) {
+    let (kind, field) = match (owner.map(|part| &part.subject), &difference.subject) {
         (None, Subject::Object { kind, .. }) => (kind, ""),
         (Some(Subject::Object { kind, .. }), Subject::Field(path)) => (kind, path.as_str()),
         _ => return None,
@@ -36,7 +36,7 @@ pub(super) fn meaning(owner: Option<&Part>, difference: &Difference) -> Option<M
 
 /// What an entry of a ConfigMap or a Secret is for, by the fields that name this `object`.
 pub(super) fn by_referrers(object: &Part, entry: &str) -> Meaning {
-    let meanings = inputs::referrers(object).iter().map(|field| by_referrer(&Keys::in_path(field), entry));
+    let meanings = object.referrers.iter().map(|field| by_referrer(&Keys::in_path(field), entry));
     meanings.max().unwrap_or(Meaning::NotUnderstood)
 }
 

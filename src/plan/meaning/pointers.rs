@@ -7,8 +7,7 @@ use super::fields::Keys;
 use crate::plan::document::Document;
 use crate::plan::pair::Pair;
 use crate::plan::side::Side;
-use engine::cluster::inputs::{self, Content, Parts};
-use engine::started::Started;
+use engine::cluster::inputs::{Content, Parts};
 use engine::subject::{Route, Subject};
 use reading::hash::HashMap;
 use reading::source::path;
@@ -70,7 +69,7 @@ impl NamedFiles {
 
         if let Some(process) = side.process() {
             let of_image = side.node.built.iter().flat_map(|built| &built.variables).map(|(_, value)| value);
-            for text in process.values().chain(of_image).chain(Started::of(process).script.operands()) {
+            for text in process.values().chain(of_image).chain(process.started().script.operands()) {
                 self.add_options(text.as_str());
             }
             // The images of Apache and Confluent take the passwords of the key store from these files.
@@ -80,15 +79,13 @@ impl NamedFiles {
                 }
             }
         }
-        if let Some(parts) = side.inputs() {
-            self.add_parts(side, parts);
-        }
+        self.add_parts(side, &side.node.inputs);
     }
 
     /// Options are also in units, in the env files of a host, and in the fields of an operator.
     fn add_parts(&mut self, side: Side<'_, '_>, parts: &Parts) {
         for (name, part) in parts {
-            match (&part.content, Subject::of(part)) {
+            match (&part.content, &part.subject) {
                 (Content::Values(values), _) => {
                     values.iter().for_each(|value| self.add_options(value.as_str()))
                 }
@@ -96,7 +93,7 @@ impl NamedFiles {
                     self.add_parts(side, inner)
                 }
                 (content, Subject::File(Route::Host, file)) => {
-                    for variable in inputs::referrers(part) {
+                    for variable in &part.referrers {
                         self.add(file, by_variable(&Keys::in_path(variable)));
                     }
                     for line in

@@ -55,7 +55,7 @@ fn by_type(node: &Node, key: &str) -> Meaning {
     let definitions = catalog::defs(Scope::Server, key);
     // KL501 and its neighbours report the keys that nothing reads.
     if !definitions.iter().any(|one| one.releases & node.versions.bits() != 0) {
-        let may_be_read = catalog::is_extra(key) || engine::cluster::newer_series(node).is_some();
+        let may_be_read = catalog::is_extra(key) || node.newer_series().is_some();
         return Meaning::judged_if(!may_be_read || key.ends_with("replication.factor"));
     }
     Meaning::judged_if(

@@ -1,9 +1,7 @@
 //! The variables that reach Compose, as kraftlint reads them and as make and bash passed them on (`oracle/starts/`).
 
 use engine::cluster::doubts::Target;
-use engine::cluster::inferred::Inferred;
-use engine::cluster::stage::Stage;
-use engine::cluster::{Model, Node, doubts_of};
+use engine::cluster::{Model, Node};
 use engine::settings::Settings;
 use libtest_mimic::Trial;
 use reading::compose::Basis;
@@ -45,7 +43,7 @@ fn recorded(c: &mut Complaints) {
         let answer: Value = serde_json::from_str(line).unwrap();
         let model = model_with(&answer["files"]);
         let is_assumed =
-            |node: &&Node| Stage::of(&model, node).is_some_and(|stage| stage.basis == Basis::Plain);
+            |node: &&Node| model.stage_of(node.process).is_some_and(|stage| stage.basis == Basis::Plain);
         let node = model.nodes.iter().find(|node| !is_assumed(node)).unwrap();
 
         let is_right =
@@ -71,8 +69,8 @@ fn model_with(recorded: &Value) -> Model {
 
 fn doubts_id(model: &Model, node: &Node) -> bool {
     let Some(id) = node.id_setting() else { return true };
-    let doubts = &Inferred::of(model).doubts;
-    let mut of_node = doubts_of(model, node).chain(doubts.about(Target::Node(node.at)));
+    let doubts = &model.doubts;
+    let mut of_node = model.doubts_of(node).chain(doubts.about(Target::Node(node.at)));
     doubts.at(id.value.span()).any(|doubt| doubt.may_replace_text())
         || of_node.any(|doubt| doubt.subject.as_deref() == Some("node.id"))
 }

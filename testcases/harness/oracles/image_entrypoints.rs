@@ -57,14 +57,14 @@ fn facts_agree(complaints: &mut Complaints) {
 
 /// Such code works for the images that have their own family, so no case notices that it fails for others.
 fn no_facts_by_family(complaints: &mut Complaints) {
-    const WRONG: [&str; 4] = [".family.", "= Family::Unknown", "image::start(", ".known = Known::default()"];
+    const WRONG: [&str; 3] = [".family.", "= Family::Unknown", "image::start("];
 
     for package in ["model", "load", "checks"] {
         for file in case::files_below(&case::root().join("crates").join(package).join("src")) {
             let code = fs::read_to_string(&file).unwrap();
             for wrong in WRONG.iter().filter(|wrong| code.contains(*wrong)) {
                 complaints.add(format!(
-                    "{}: `{wrong}` loses the image's own facts; see `image_facts`",
+                    "{}: `{wrong}` loses the image's own facts; see `Node::image_facts`",
                     file.display()
                 ));
             }

@@ -7,7 +7,6 @@ use crate::base::prelude::*;
 pub(crate) use crate::base::report::FoundingCheck;
 use crate::base::wording::supply;
 use model::links::asked;
-use model::quorum::{is_meant_as_controller, needs_controllers};
 
 /// One of the six checks that every cluster gets an answer to.
 pub(crate) struct Founding {
@@ -113,7 +112,7 @@ impl<'m> Subject<'m> {
 
     /// The same, and the brokers that migrate from ZooKeeper.
     pub(crate) fn quorum_users(&self) -> impl Iterator<Item = &'m Node> {
-        self.members.iter().copied().filter(|node| needs_controllers(node))
+        self.members.iter().copied().filter(|node| node.needs_controllers())
     }
 
     pub(crate) fn uses_zookeeper(&self) -> bool {
@@ -142,7 +141,7 @@ impl<'m> Subject<'m> {
 
         // A controller may have a wrong id, and need not say under which name it runs.
         let quorum = self.quorum(node)?;
-        let controllers = self.members.iter().filter(|member| is_meant_as_controller(member)).count();
+        let controllers = self.members.iter().filter(|member| member.is_meant_as_controller()).count();
         let has_all = |node: &Node| asked::all(node).is_some_and(|all| all.len() <= controllers);
         // A voter that most nodes do not list is a slip, and not a file that is missing.
         if has_all(node)

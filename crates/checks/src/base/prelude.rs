@@ -25,7 +25,6 @@ pub(crate) use model::mention::mention;
 pub(crate) use model::{
     AdvertisedListener, Aspect, Client, ClientKind, Cluster, ClusterRef, Connector, Deployment,
     DeploymentRef, Lookup, Model, Neighbour, Node, NodeRef, Process, ProcessRef, Resolved, Stack, Through,
-    image_facts, is_between_brokers,
 };
 pub(crate) use reading::by_name;
 pub(crate) use reading::container::{Mount, MountSource, Port, Variable, Words};

@@ -6,8 +6,9 @@ use crate::base::diagnostic::{Code, Diagnostic, Severity};
 pub use crate::base::forecast::{CANNOT_TELL, Fate, Forecast, Reason};
 pub use crate::base::verdict::{ClusterVerdict, Formation, Forms, Obstacle};
 use knowledge::kafka::version::VersionSet;
+use model::doubts::Doubt;
 use model::file_note::FileNote;
-use model::{ClusterRef, Doubt, Model, Table};
+use model::{ClusterRef, Model, Table};
 use reading::source::{Sources, Span};
 
 /// The result of [`crate::lint`].

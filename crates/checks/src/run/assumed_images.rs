@@ -8,16 +8,16 @@ use crate::base::outcome::{SERVERS, VOTERS};
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use crate::base::wording::supply;
-use model::{Loaded, is_finished};
+use model::Loaded;
 
 /// The condition for a node that only lacks a known image, but lists its quorum in the variables of one, or in a mounted file.
-pub(super) fn assumed_image(model: &Model, node: &Node) -> Option<&'static str> {
+pub(super) fn assumed_image(node: &Node) -> Option<&'static str> {
     let is_only_gap = !node.image_known && node.incomplete.is_none() && node.built.is_none();
     let lists_quorum = || [VOTERS, SERVERS].iter().any(|key| node.settings.get(key).is_some());
-    if !is_only_gap || !lists_quorum() || is_finished(model, node) {
+    if !is_only_gap || !lists_quorum() || node.is_finished {
         return None;
     }
-    match image_facts(node).name().filter(|_| node.unknown_image.is_some()) {
+    match node.image_facts.name().filter(|_| node.unknown_image.is_some()) {
         Some("bitnami") => Some("the image works like Bitnami's"),
         Some("confluent") => Some("the image works like Confluent's"),
         Some("apache") => Some("the image works like apache/kafka"),
@@ -34,7 +34,7 @@ pub(super) fn add_refusals(found: &mut Sink, loaded: &mut Loaded, settings: &Set
         .nodes
         .iter()
         .filter(|node| !node.image_known && node.entry.as_ref().is_some_and(|entry| !entry.pristine));
-    let assumed = Vec::from_iter(unknown.filter_map(|node| Some((node.at, assumed_image(model, node)?))));
+    let assumed = Vec::from_iter(unknown.filter_map(|node| Some((node.at, assumed_image(node)?))));
     if assumed.is_empty() {
         return;
     }

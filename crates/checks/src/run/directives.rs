@@ -13,7 +13,6 @@ use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{Code, Diagnostic, Label, Severity};
 use crate::base::settings::Pattern;
 use model::Model;
-use model::inferred::Inferred;
 use reading::comment_signs;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
@@ -96,7 +95,7 @@ impl Suppressions {
     ) -> Suppressions {
         let mut found = Suppressions::default();
         let checked: HashSet<&Span> = comments.iter().collect();
-        let mut all = [comments, &Inferred::of(model).other_comments].concat();
+        let mut all = [comments, &model.other_comments].concat();
         all.order_by_key(|comment| (comment.file, comment.start, !checked.contains(comment)));
         all.dedup_by(|later, first| later.file == first.file && later.start < first.end);
 

@@ -15,8 +15,7 @@ use crate::base::diagnostic::Diagnostic;
 use crate::base::diagnostic::supply::copy_dotenv_example;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use model::inferred::Inferred;
-use model::{Loaded, quorum};
+use model::Loaded;
 use reading::source::Sources;
 
 /// The model that the report is not about, with its assessed findings.
@@ -30,7 +29,7 @@ pub(super) fn merge(found: &mut Sink, loaded: &mut Loaded, mut other: OtherRun, 
     let own = Lines::new(found, loaded, settings);
     let others = Lines::new(&other.found, &other.loaded, settings);
 
-    let uses_examples = !Inferred::of(&loaded.model).dotenv_examples.is_empty();
+    let uses_examples = !loaded.model.compose.dotenv_examples.is_empty();
     let only_in_other = if uses_examples {
         let examples = Examples::of(loaded);
         weigh_with_examples(found, loaded, &own, &others, &examples);
@@ -62,7 +61,7 @@ pub(super) fn merge(found: &mut Sink, loaded: &mut Loaded, mut other: OtherRun, 
 
 /// Makes each gap that the missing `.env` causes ask for that file.
 pub(super) fn ask_for_real_files(found: &mut [Finding], model: &Model, sources: &Sources) {
-    let places = Inferred::of(model).set_in_examples.values().flatten();
+    let places = model.nodes.iter().flat_map(|node| &node.set_in_examples);
     let examples: HashMap<_, _> = places.map(|(place, example)| (sources.line(*place), example)).collect();
     for gap in found.iter_mut().filter(|finding| finding.code == Code::KL903) {
         if let Some(example) = examples.get(&sources.line(gap.primary.span)) {
@@ -74,7 +73,7 @@ pub(super) fn ask_for_real_files(found: &mut [Finding], model: &Model, sources: 
 
 /// Drops the fixes that edit an example, which changes nothing that runs.
 pub(super) fn drop_fixes(diagnostics: &mut [Diagnostic], model: &Model) {
-    let examples = &Inferred::of(model).dotenv_examples;
+    let examples = &model.compose.dotenv_examples;
     for diagnostic in diagnostics {
         diagnostic.fixes.retain(|fix| fix.edits.iter().all(|edit| !examples.contains(&edit.span.file)));
     }
@@ -140,7 +139,7 @@ fn are_in_one_project(nodes: &[&Node]) -> bool {
 
 /// Whether a finding is about variables, but points to no value in an example.
 fn only_has_defaults(finding: &Finding, loaded: &Loaded) -> bool {
-    let examples = &Inferred::of(&loaded.model).dotenv_examples;
+    let examples = &loaded.model.compose.dotenv_examples;
     has_variable(finding, &loaded.model, &loaded.sources)
         && finding.labels().all(|(label, _)| !examples.contains(&label.span.file))
 }
@@ -148,7 +147,7 @@ fn only_has_defaults(finding: &Finding, loaded: &Loaded) -> bool {
 /// Whether nodes without known ids have voter lists with nothing in common. Then only their folders suggest one cluster.
 fn may_be_several_clusters(nodes: &[&Node]) -> bool {
     let mut lists =
-        nodes.iter().filter(|node| node.id().is_none()).filter_map(|node| quorum::addresses(node));
+        nodes.iter().filter(|node| node.id().is_none()).filter_map(|node| node.quorum_addresses());
     let Some(first) = lists.next() else { return false };
     lists.any(|other| other.iter().all(|voter| !first.contains(voter)))
 }
@@ -196,7 +195,7 @@ fn weigh_without_examples(
 
 /// Whether one of the lines that a finding points to has a variable.
 fn has_variable(finding: &Finding, model: &Model, sources: &Sources) -> bool {
-    let lines = &Inferred::of(model).lines_with_variables;
+    let lines = &model.compose.lines_with_variables;
     finding.labels().any(|(label, _)| lines.contains(&sources.line(label.span)))
 }
 
@@ -255,7 +254,7 @@ impl Twin {
             return;
         }
         finding.assessment.hidden_by.clear();
-        if Inferred::of(&loaded.model).dotenv_examples.contains(&finding.primary.span.file) {
+        if loaded.model.compose.dotenv_examples.contains(&finding.primary.span.file) {
             finding.identity.fingerprint_file =
                 loaded.sources.find(&self.file).or(finding.identity.fingerprint_file);
         }
@@ -278,13 +277,13 @@ struct Examples {
 
 impl Examples {
     fn of(loaded: &Loaded) -> Examples {
-        let inferred = Inferred::of(&loaded.model);
-        let paths = inferred.dotenv_examples.iter().map(|file| loaded.sources.name(*file));
+        let compose = &loaded.model.compose;
+        let paths = compose.dotenv_examples.iter().map(|file| loaded.sources.name(*file));
         Examples {
             names: paths
                 .map(|file| (path::parent(file).to_owned(), path::file_name(file).to_owned()))
                 .collect(),
-            has_unknown_values: inferred.has_unknown_example_values,
+            has_unknown_values: compose.has_unknown_example_values,
         }
     }
 

@@ -50,7 +50,7 @@ pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
 
 /// The same, also with what the step from an earlier revision does to the clusters.
 pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &Settings) -> Revision {
-    let counterpart = loaded.counterpart().take().map(|other| Run::find(before, *other, settings));
+    let counterpart = loaded.counterpart.take().map(|other| Run::find(before, *other, settings));
     let mut run = Run::find(before, loaded, settings);
     let _marking = marking();
     let mut assessed = run.assess();
@@ -194,7 +194,7 @@ impl<'r> Run<'r> {
         let Chosen { mut shown, suppressed, switched_off } =
             choose(self.found, self.before, &mut self.loaded, self.settings);
         dotenv_examples::drop_fixes(&mut shown, &self.loaded.model);
-        let Loaded { sources, notes, comments, model, clusters } = self.loaded;
+        let Loaded { sources, notes, comments, model, clusters, .. } = self.loaded;
         let report = Report {
             sources,
             clusters: self.clusters,

@@ -10,15 +10,13 @@ use crate::base::diagnostic::Label;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use model::Loaded;
-use model::inferred::Inferred;
-use model::unused_files::{files_in_doubt, may_be_unused};
 
 /// A fault, whatever its words are.
 type Fault = (Code, Span);
 
 /// Marks the faults that the containers have by themselves, so that the doubt about a file beside them lowers none of these.
 pub(super) fn mark_faults_among_containers(found: &mut Sink, loaded: &mut Loaded, settings: &Settings) {
-    let unused = loaded.model.nodes.iter().filter(|node| may_be_unused(&loaded.model, node));
+    let unused = loaded.model.nodes.iter().filter(|node| loaded.model.may_be_unused(node));
     let (nodes, files): (HashSet<NodeRef>, HashSet<FileId>) =
         unused.map(|node| (node.at, node.anchor.file)).unzip();
     let shows_file = |finding: &Finding| {
@@ -44,7 +42,7 @@ pub(super) fn mark_faults_among_containers(found: &mut Sink, loaded: &mut Loaded
 pub(super) fn lower_changes_of_unused_files(found: &mut [Finding], model: &Model) {
     for finding in found.iter_mut().filter(|finding| finding.is_error()) {
         let mut nodes = finding.nodes.iter().filter_map(|at| model.node(*at)).peekable();
-        if nodes.peek().is_some() && nodes.all(|node| may_be_unused(model, node)) {
+        if nodes.peek().is_some() && nodes.all(|node| model.may_be_unused(node)) {
             finding.lower(Severity::Warning, "If no node has ever used this file, you can ignore this.");
         }
     }
@@ -59,7 +57,9 @@ pub(super) fn separate_findings(
 ) {
     let mut doubts = Doubts::default();
     for (at, cluster) in loaded.clusters.entries() {
-        for node in files_in_doubt(&loaded.model, &Inferred::of(&loaded.model).doubts, cluster)
+        for node in loaded
+            .model
+            .files_in_doubt(&loaded.model.doubts, cluster)
             .into_iter()
             .filter_map(|node| loaded.model.node(node))
         {

@@ -9,7 +9,7 @@ pub(crate) fn silence(found: &mut Sink, model: &Model, sources: &Sources) {
         return;
     }
     let mut replaced: HashMap<&str, Vec<String>> = HashMap::default();
-    for (file, word) in model::commands::scripts(model).flat_map(|(_, script)| script.replacements()) {
+    for (file, word) in model.all_scripts().flat_map(|(_, script)| script.replacements()) {
         let own = replaced.entry(path::file_name(file.as_str())).or_default();
         own.extend(Some(word).filter(|word| is_placeholder(word)));
     }

@@ -5,13 +5,11 @@ use super::search;
 use super::table::CHECKS;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use model::guessed_joins::parts;
-use model::inferred::Inferred;
 use model::{Clusters, Loaded};
 
 /// Marks the findings that do not depend on that guess.
 pub(super) fn mark_faults_of_parts(found: &mut Sink, loaded: &mut Loaded, settings: &Settings) {
-    if Inferred::of(&loaded.model).joined_by_guess.is_empty() {
+    if loaded.model.nodes.iter().all(|node| node.joined_by_guess.is_none()) {
         return;
     }
 
@@ -63,7 +61,7 @@ fn lost_errors(apart: Sink, joined: &[Finding], loaded: &Loaded) -> Sink {
 fn separate_clusters(loaded: &Loaded) -> Clusters {
     let mut separate = loaded.clusters.clone();
     for (at, cluster) in loaded.clusters.entries() {
-        let mut parts = parts(&loaded.model, cluster).into_iter();
+        let mut parts = loaded.model.parts_joined_by_guess(cluster).into_iter();
         if let Some((own, first)) = separate.get_mut(at).zip(parts.next()) {
             own.nodes = first;
         }

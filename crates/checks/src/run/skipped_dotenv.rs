@@ -2,7 +2,6 @@
 
 use crate::base::prelude::*;
 use model::launch::StackDeploy;
-use model::swarm::deploy_command;
 
 /// Points to the `docker stack deploy` from each finding whose value uses a variable that only `.env` sets.
 pub(super) fn point_to_commands(found: &mut [Finding], model: &Model) {
@@ -19,5 +18,5 @@ pub(super) fn point_to_commands(found: &mut [Finding], model: &Model) {
 
 fn command_of<'m>(finding: &Finding, model: &'m Model) -> Option<&'m StackDeploy> {
     let node = model.node(*finding.nodes.first()?)?;
-    deploy_command(model, node.process?.deployment)
+    model.stack_deploy(node.process?.deployment)
 }

@@ -5,7 +5,6 @@ use crate::base::finding::{Correction, Meant};
 use crate::base::prelude::*;
 use model::Clusters;
 use model::connections::audience::{self, Audience};
-use model::spread::{is_on_one_machine, may_be_on_one_machine};
 
 const TEST_DATA: &str = "This is only a hint because the file is test data. To check it as a deployment, run kraftlint on its folder.";
 const ONE_MACHINE: &str =
@@ -67,10 +66,10 @@ impl Stakes<'_> {
             if cluster.state.is_some() || cx.is_production(cluster) {
                 return None;
             }
-            if is_on_one_machine(cx.model, cluster) {
+            if cx.model.is_on_one_machine(cluster) {
                 return Some(ONE_MACHINE);
             }
-            may_be_on_one_machine(cx.model, cluster).then_some(ONE_PROJECT)
+            cx.model.may_be_on_one_machine(cluster).then_some(ONE_PROJECT)
         })
     }
 

@@ -8,7 +8,7 @@ use model::{Connector, Output};
 
 /// One for each client, or none if no check will ask for them.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Output> {
-    let mut producers = model.clients.iter().flat_map(model::producer_settings);
+    let mut producers = model.clients.iter().flat_map(Client::producer_settings);
     if reader.options.states.is_empty() && !producers.any(|own| own.get("max.request.size").is_some()) {
         return Vec::new();
     }

@@ -91,7 +91,7 @@ pub(super) fn claim_formatted(
 
 /// What becomes of a value in a file: an image of the user's own may fill in placeholders before the start.
 pub(super) fn as_received(node: &Node) -> fn(&Text) -> Text {
-    if image_facts(node).is_unknown() { placeholder::unknown } else { Text::clone }
+    if node.image_facts.is_unknown() { placeholder::unknown } else { Text::clone }
 }
 
 /// The complete configuration file for the entrypoint.

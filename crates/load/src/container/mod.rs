@@ -92,7 +92,7 @@ struct Places {
 
 impl Places {
     fn of(reader: &Reader<'_>, model: &mut Model, at: DeploymentRef, deployment: &Deployment) -> Places {
-        let Stages { all, starts, plain_folders, .. } = &mut Inferred::of_mut(model).stages;
+        let Stages { all, starts, plain_folders, .. } = &mut model.compose.stages;
         let mut in_stage = |file: Option<&FileId>| {
             let plain = place(reader, deployment, file.map_or("", |file| reader.sources.name(*file)));
             let Some(stage) = all.get(&at) else { return plain };

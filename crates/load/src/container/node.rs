@@ -71,7 +71,7 @@ pub(super) fn read(
         stack: stack(process, at, deployment),
         ..Node::new(&name, process.name.span(), &deployment.folder, image.versions)
     };
-    model::set_image_facts(&mut node, facts);
+    node.set_image_facts(facts);
 
     let found = if run.program == Program::Server || container.is_foreign(run) {
         let is_found = by_own_start(reader, &mut node, container, environment, run);
@@ -160,7 +160,7 @@ fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {
         Networking::Host(_)
             if model::swarm::host_network(&deployment.networks, &process.instance).is_some() =>
         {
-            model::swarm::pinned_host(process).map_or(Stack::SomeHost, |host| Stack::Host(host.to_owned()))
+            process.pinned_host().map_or(Stack::SomeHost, |host| Stack::Host(host.to_owned()))
         }
         Networking::Host(_) => Stack::HostOfProject(at.deployment),
         _ => process
@@ -227,7 +227,7 @@ fn by_entrypoint(
     run: &Run,
 ) -> bool {
     let process = container.process;
-    let facts = image_facts(node);
+    let facts = node.image_facts;
     let first = process.command.as_ref().and_then(|c| c.words.first());
     let serves = first.and_then(|word| facts.serves(word.as_str()));
     if serves == Some(false) {
@@ -301,7 +301,7 @@ fn by_entrypoint(
         edited::mark_rewritten(reader, node, gap(place, "this changes the image's start script"));
     }
     if vendor_scripts::are_patched_for_kraft(container, run, node, environment) {
-        model::container_files::mark_known_patch(node);
+        node.has_known_patch = true;
         let in_build = Script { commands: run.build.clone(), ..Script::default() }.formats();
         node.cluster_ids.extend(
             in_build
@@ -317,7 +317,7 @@ fn by_entrypoint(
             pristine: vendor_scripts::are_pristine(container, run),
         }));
         if guards_entrypoint(&run.started.script) {
-            model::container_files::mark_guard(node);
+            node.has_guard = true;
         }
     }
     true
@@ -340,7 +340,7 @@ pub(super) fn note_what_is_shown(node: &mut Node, container: &Container<'_>, run
         }
     };
     if has_known_start && is_complete && !run.adds_files {
-        model::container_files::mark_all_shown(node);
+        node.shows_all_files = true;
     }
 }
 

@@ -9,7 +9,6 @@ use crate::shared::walk::{Start, Walk};
 use crate::shared::{commands, dockerfiles, edited, owner};
 use knowledge::image::reference::Reference;
 use knowledge::script::{Format, ServerStart};
-use model::storage::dirs::dirs;
 use reading::text::Holes as _;
 
 /// Gives the node the settings that are in the file `config` when Kafka starts.
@@ -129,8 +128,9 @@ pub(super) fn add_id_of_build(node: &mut Node, container: &Container<'_>, run: &
     let is_pod = matches!(process.networking(), model::Networking::Flat);
     let hides =
         |mount: &Mount| is_pod || !matches!(mount.source, MountSource::Volume(_) | MountSource::Anonymous);
-    let is_kept =
-        dirs(node).is_some_and(|dirs| !dirs.iter().filter_map(|dir| process.mount_at(dir.path)).any(hides));
+    let is_kept = node
+        .data_dirs()
+        .is_some_and(|dirs| !dirs.iter().filter_map(|dir| process.mount_at(dir.path)).any(hides));
     if !is_kept || run.script.formats.iter().any(|format| !format.removed.is_empty()) {
         return;
     }

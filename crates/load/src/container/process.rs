@@ -57,7 +57,7 @@ impl Stage<'_, '_> {
             self.model.add(node);
         }
         if let Some(process) = deployment.processes.get_mut(at.process) {
-            Started { preparations, ..run.started }.record(process);
+            process.set_started(Started { preparations, ..run.started });
         }
     }
 
@@ -180,7 +180,7 @@ impl Stage<'_, '_> {
             (process.built, process.is_job, process.scram_users) = (built, is_job, script.scram_users);
             process.outgoing.requests = script.requests;
             process.environment_incomplete = unseen;
-            Started { preparations, ..run.started }.record(process);
+            process.set_started(Started { preparations, ..run.started });
         }
     }
 }

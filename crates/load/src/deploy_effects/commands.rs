@@ -8,7 +8,7 @@ use super::{unknown, variables};
 use crate::shared::delivery::digest;
 use crate::shared::prelude::*;
 use model::handling::Handling;
-use model::started::{Started, WholeStart};
+use model::started::WholeStart;
 use model::storage::disks::DataDir;
 
 /// Reads them for one node.
@@ -40,7 +40,7 @@ impl Commands<'_> {
 
     /// In the node's container, and in the others of its pod.
     fn in_instance(&mut self, process: &Process, all: &[DataDir<'_>]) -> BTreeSet<u64> {
-        let started = Started::of(process);
+        let started = process.started();
         let mut unknown =
             self.in_container(process, &started.whole, &seen(all, |dir| Some(dir.path.to_owned())));
         for (init, started) in process.preparations.iter().zip(&started.preparations) {
@@ -76,7 +76,7 @@ impl Commands<'_> {
                 continue;
             }
 
-            let started = &Started::of(service).whole;
+            let started = &service.started().whole;
             let mut unknown = self.in_container(service, started, &dirs);
             // Another node is compared by itself.
             if runs_unread_program(started) && model.node_of(ProcessRef { process, ..own }).is_none() {

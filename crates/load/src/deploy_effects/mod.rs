@@ -15,32 +15,31 @@ use crate::shared::prelude::*;
 use commands::Commands;
 use dirs::{erased_by, first_erasure, in_init_container, on_machine, seen};
 use model::handling::{Erasure, Handling};
-use model::started::Started;
 use pod_commands::Workloads;
 
 pub(crate) fn collect(reader: &Reader<'_>, model: &mut Model, objects: &Objects) {
     let workloads = &Workloads::new(&reader.sources, objects);
     for at in Vec::from_iter(model.nodes.iter().map(|node| node.at)) {
-        let mut handling = std::mem::take(Handling::of_mut(model, at));
+        let Some(node) = model.nodes.get_mut(at) else { continue };
+        let mut handling = std::mem::take(&mut node.handling);
         let Some(node) = model.node(at) else { continue };
 
         Commands { reader, model, workloads, node, found: &mut handling }.read();
         add_tasks(reader, model, node, &mut handling);
-        *Handling::of_mut(model, at) = handling;
+        let Some(node) = model.nodes.get_mut(at) else { continue };
+        node.handling = handling;
     }
 }
 
 /// This is a fault even without a change.
 pub(crate) fn find_erasures_at_start(model: &mut Model) {
     let found = model.nodes.iter().filter_map(|node| Some((node.at, erasure_at_start(model, node)?)));
-    for (at, erasure) in Vec::from_iter(found) {
-        Handling::of_mut(model, at).erasure_at_start = Some(erasure);
-    }
+    model.update_nodes(found.collect(), |node, erasure| node.handling.erasure_at_start = Some(erasure));
 }
 
 fn erasure_at_start(model: &Model, node: &Node) -> Option<Erasure> {
     let process = model.process_of(node)?;
-    let own = at_each_start(&Started::of(process).script);
+    let own = at_each_start(&process.started().script);
     if own.is_empty() && process.preparations.is_empty() {
         return None;
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::unknown::{self, FOR_RUNTIME};
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
-use model::started::{Started, WholeStart};
+use model::started::WholeStart;
 
 /// The starts of the other names that Kafka's scripts read.
 const FOR_KAFKA: [&str; 3] = ["GC_", "JMX_", "KAFKA_"];
@@ -20,7 +20,7 @@ pub(super) fn named_in(code: &[Text]) -> impl Iterator<Item = &str> {
 
 /// Those that it prints, and that nothing else reads.
 pub(super) fn only_logged(node: &Node, process: &Process) -> BTreeSet<String> {
-    let WholeStart { script, code } = &Started::of(process).whole;
+    let WholeStart { script, code } = &process.started().whole;
     let may_read_any = |command: &Command| {
         unknown::is_unread(script, command) || TAKING_ALL.contains(&command.program()) && !command.delegates
     };

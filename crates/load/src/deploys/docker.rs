@@ -8,7 +8,6 @@ use crate::shared::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::resolved::BareCommand;
 use model::deploy::Project;
-use model::project_name::ProjectName;
 use reading::source::is_makefile;
 use reading::text::{HOLE, Holes as _};
 use script::{Input, Word};
@@ -194,7 +193,7 @@ pub(super) fn of_engine(cx: &Context<'_>, command: &Command, earlier: &[&Command
         "stack down" | "stack rm" => {
             let names = arguments.names();
             let is_in_stack =
-                |node: &Node| ProjectName::likeliest(cx.model, node).is_some_and(|own| names.contains(&own));
+                |node: &Node| cx.model.likeliest_project_name(node).is_some_and(|own| names.contains(&own));
             effects.push(Effect::Remove(cx.nodes.near(file, is_in_stack)));
         }
         "volume prune" => effects.extend(prune(arguments.switch("all", 'a').is_some())),

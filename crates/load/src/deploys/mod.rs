@@ -36,7 +36,6 @@ use branches::CallsInBlocks;
 use catalog::Catalog;
 use context::Context;
 use model::deploy::Deploy;
-use model::handling::Handling;
 use nodes::NodeIndex;
 use reading::budget::{Budget, beyond};
 use removals::NodeSteps;
@@ -66,9 +65,7 @@ pub(crate) fn add(
             reader.log.left_out.push(beyond(limit, Span::new(any_file, 0..0), what));
         }
     }
-    for (node, deploy) in found {
-        Handling::of_mut(model, node).deploys.push(deploy);
-    }
+    model.update_nodes(found, |node, deploy| node.handling.deploys.push(deploy));
 }
 
 fn of_routines(cx: &Context<'_>) -> Vec<(NodeRef, Deploy)> {

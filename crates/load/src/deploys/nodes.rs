@@ -6,8 +6,6 @@ use crate::platform::launch::Projects;
 use crate::shared::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::signs::names_server;
-use model::project_name::ProjectName;
-use model::stage::Stages;
 use model::{EndpointKind, Platform};
 use reading::budget::Budget;
 use reading::compose::{Start, is_default_file};
@@ -71,7 +69,7 @@ impl<'m> NodeIndex<'m> {
         match (&deployment.platform, deployment.files.first()) {
             (Platform::Compose, Some(first)) => {
                 self.by_project.entry(*first).or_default().push(node);
-                if let Some(project) = ProjectName::likeliest(self.model, node) {
+                if let Some(project) = self.model.likeliest_project_name(node) {
                     names.extend(["-", "_"].map(|sign| [project, process.name.as_str(), "1"].join(sign)));
                 }
             }
@@ -108,11 +106,11 @@ impl<'m> NodeIndex<'m> {
     /// The nodes of the stages that have another project name than the stage whose files a call of Compose uses.
     pub(super) fn with_other_name(&self, call: &ComposeCall) -> Nodes {
         let is_in_own_stage = |node: &&Node| {
-            let starts = node.process.and_then(|at| Stages::of(self.model).starts.get(&at.deployment));
+            let starts = node.process.and_then(|at| self.model.compose.stages.starts.get(&at.deployment));
             let mut starts = starts.into_iter().flat_map(|starts| &starts.all);
             starts.any(|start| self.budget.spend(1) && self.has_files_of(call, start))
         };
-        let name = |node: &Node| ProjectName::likeliest(self.model, node);
+        let name = |node: &Node| self.model.likeliest_project_name(node);
         let own_names = distinct(self.in_all_stages(call).filter(is_in_own_stage).map(name));
         if own_names.is_empty() || call.project_name.is_some() {
             return Nodes::default();

@@ -10,7 +10,6 @@ use super::{topics, trials};
 use crate::shared::prelude::*;
 use crate::shared::routines::{Purpose, Routine};
 use model::deploy::{self, Deploy, Removal, Removed};
-use model::project_name::ProjectName;
 use model::storage::disks::{DataDir, Disk};
 use model::storage::partly_known::PartlyKnown;
 use reading::text::HOLE;
@@ -207,7 +206,7 @@ impl<'s> NodeSteps<'s> {
 
     fn project_name<'n>(&'n self, start: &NodeStart<'n>) -> Option<&'n str> {
         let own = start.step.target.project_name.as_deref().filter(|_| start.start.is_compose);
-        own.or_else(|| ProjectName::likeliest(self.cx.model, self.node))
+        own.or_else(|| self.cx.model.likeliest_project_name(self.node))
     }
 
     /// False if the step runs Compose for another copy of the project than `start` does.

@@ -8,7 +8,6 @@ use crate::shared::prelude::*;
 use crate::shared::routines::Purpose;
 use model::Resolved;
 use model::deploy::{Deploy, Removal, Removed};
-use model::started::Started;
 
 /// Each such container, as a deploy of the node that it connects to.
 pub(super) fn deleting_topics(sources: &Sources, model: &Model) -> Vec<(NodeRef, Deploy)> {
@@ -53,7 +52,7 @@ fn topic_commands(
     process: &Process,
 ) -> Vec<(Effect, Span)> {
     let mut found = Vec::new();
-    for command in &Started::of(process).whole.script.commands {
+    for command in &process.started().whole.script.commands {
         if let Some(creation) = topics::creation(sources, command) {
             found.push((creation, command.span));
         } else if let Some(deleted) = script::delete_topic(command)

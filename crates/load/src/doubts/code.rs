@@ -101,7 +101,9 @@ fn topics(notes: &mut Notes<'_>) {
         .iter()
         .filter(|topic| topic.name.known().is_none_or(|name| name.contains('$')))
         .map(|topic| topic.span);
-    let from_lists = model::commands::all(notes.model)
+    let from_lists = notes
+        .model
+        .all_commands()
         .filter(|command| ["xargs", "--create"].iter().all(|wanted| command.mentions(wanted)));
     // A playbook or a program may run the tool, too.
     let sources = &search.reader.sources;

@@ -53,9 +53,8 @@ fn global_mode(tree: &Tree, service: &str) -> Option<Span> {
 /// The file of one node, which a command or another tool gives to several machines.
 fn delivered_files(notes: &mut Notes<'_>) {
     let reader = notes.reader;
-    let mut files = Vec::from_iter(
-        model::commands::scripts(notes.model).flat_map(|(_, script)| sent_again(script)).cloned(),
-    );
+    let mut files =
+        Vec::from_iter(notes.model.all_scripts().flat_map(|(_, script)| sent_again(script)).cloned());
     for file in reader.sources.ids().filter(|file| notes.is_for_other_tool(*file)) {
         if reader.says(file, &REPEATING) {
             files.extend(own_files(&reader.code(file)));

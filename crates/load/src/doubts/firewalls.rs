@@ -3,7 +3,6 @@
 use super::notes::{Aspect, Cause, Doubt, Notes, Whom};
 use crate::shared::prelude::*;
 use model::Platform;
-use model::scripted::Scripted;
 use reading::source::role_of;
 
 /// Every sign below has one of these.
@@ -145,8 +144,8 @@ fn is_followed(notes: &mut Notes<'_>, place: Span) -> bool {
     let model = notes.model;
     let is_playbook = is_playbook(notes, place);
     let is_followed = |node: &&Node| match node.host.as_ref().filter(|host| host.place.is_some()) {
-        Some(host) => is_playbook || Inferred::of(model).firewalls.contains_key(&host.machine),
-        None => Scripted::of(model, node.at).firewalls.is_some(),
+        Some(host) => is_playbook || model.hosts.firewalls.contains_key(&host.machine),
+        None => node.scripted.firewalls.is_some(),
     };
     notes.near(&Whom::BareMachines, place).iter().any(is_followed)
 }

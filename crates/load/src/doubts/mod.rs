@@ -48,7 +48,7 @@ const FINDERS: &[fn(&mut Notes<'_>)] = &[
 pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters, objects: &Objects) {
     let of_other_tools = if model.nodes.is_empty() { HashSet::default() } else { other_tools::open(reader) };
     code::open_instructions(reader, model);
-    let doubts = std::mem::take(&mut Inferred::of_mut(model).doubts);
+    let doubts = std::mem::take(&mut model.doubts);
     let (search, budget) = (Search::new(reader, model), &Budget::default());
     let (likely, served, followed) = Default::default();
     let mut notes = Notes {
@@ -77,7 +77,6 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Cluster
         ));
     }
 
-    Inferred::of_mut(model).doubts = doubts;
+    model.doubts = doubts;
     reach::give(likely, model, &reader.sources, objects);
-    model::list_doubts(model);
 }

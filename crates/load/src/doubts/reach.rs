@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use model::doubts::{About, Doubt, Target};
-use model::{Aspect, DeploymentRef, Platform, Resolved, Stack, quorum};
+use model::{Aspect, DeploymentRef, Platform, Resolved, Stack};
 
 /// Whom a doubt concerns. A file says nothing about what is outside its [setup](Model::setup), unless that uses it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -51,7 +51,7 @@ impl Whom {
 }
 
 fn leaves_machine(model: &Model, node: &Node) -> bool {
-    let Some(controllers) = quorum::addresses(node) else { return node.stack != Stack::Container };
+    let Some(controllers) = node.quorum_addresses() else { return node.stack != Stack::Container };
     let mut hosts = controllers.iter().map(|one| &*one.host).filter(|host| !address::stays_on_machine(host));
     hosts.any(|host| node.process.is_none() || matches!(model.resolve(node, host), Resolved::Outside(_)))
 }
@@ -76,7 +76,7 @@ pub(super) fn give(found: Vec<(Whom, Doubt)>, model: &mut Model, sources: &Sourc
     }
     for (_, setup) in groups.keys().filter(|(whom, _)| matches!(whom, Whom::All | Whom::Hosts)) {
         let host = || model.deployments.push(Deployment { folder: setup.clone(), ..Deployment::default() });
-        model.hosts.entry(setup.clone()).or_insert_with(host);
+        model.hosts.deployments.entry(setup.clone()).or_insert_with(host);
     }
     let below = below(model);
     for ((whom, place), mut doubts) in groups {
@@ -91,7 +91,7 @@ pub(super) fn give(found: Vec<(Whom, Doubt)>, model: &mut Model, sources: &Sourc
         };
         let mut own = candidates.cloned().unwrap_or_default();
         own.retain(|at| model.deployments.get(*at).is_some_and(|one| runs_on(one, &whom)));
-        Inferred::of_mut(model).doubts.add_all(doubts, own.into_iter().map(Target::Deployment));
+        model.doubts.add_all(doubts, own.into_iter().map(Target::Deployment));
     }
 }
 

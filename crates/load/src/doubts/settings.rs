@@ -130,7 +130,7 @@ fn exports(notes: &mut Notes<'_>) {
     let (reader, model) = (notes.reader, notes.model);
     let exported = LazyCell::new(|| {
         let mut all: HashMap<&str, Vec<Span>> = HashMap::default();
-        for (name, _) in model::commands::scripts(model).flat_map(|(_, script)| script.exports()) {
+        for (name, _) in model.all_scripts().flat_map(|(_, script)| script.exports()) {
             all.entry(name.as_str()).or_default().push(name.span());
         }
         all

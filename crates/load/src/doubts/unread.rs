@@ -4,8 +4,8 @@
 
 use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
-use model::inferred::{Inferred, Overlooked};
-use model::{Form, Resolved, Unread, quorum};
+use model::selection::Overlooked;
+use model::{Form, Resolved, Unread};
 
 pub(super) fn find(notes: &mut Notes<'_>) {
     for unread in &notes.model.unread {
@@ -26,7 +26,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
         }
     }
 
-    for overlooked in &Inferred::of(notes.model).overlooked {
+    for overlooked in &notes.model.selection.overlooked {
         for node in notes.near(&Whom::All, overlooked.place) {
             if may_join(overlooked, node) {
                 notes.give(node, Cause::Unread.may_change(Aspect::Settings, overlooked.place));
@@ -38,7 +38,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
 /// Does it list a voter of the node? The name of a container only means that container in its own deployment.
 fn may_join(overlooked: &Overlooked, node: &Node) -> bool {
     let is_beside = overlooked.process.zip(node.process).is_some_and(|(a, b)| a.deployment == b.deployment);
-    let Some(voters) = quorum::addresses(node).filter(|_| !overlooked.voters.is_empty()) else {
+    let Some(voters) = node.quorum_addresses().filter(|_| !overlooked.voters.is_empty()) else {
         return is_beside;
     };
 
@@ -91,11 +91,11 @@ fn has_controllers_in_containers(model: &Model, node: &Node) -> bool {
     let is_container = |host: &str| {
         !host.contains('.') || matches!(model.resolve(node, host), Resolved::Own | Resolved::Node(_))
     };
-    quorum::addresses(node).unwrap_or_default().iter().all(|one| is_container(&one.host))
+    node.quorum_addresses().unwrap_or_default().iter().all(|one| is_container(&one.host))
 }
 
 fn names_controller(reader: &Reader<'_>, file: FileId, node: &Node) -> bool {
-    let controllers = quorum::addresses(node).unwrap_or_default();
+    let controllers = node.quorum_addresses().unwrap_or_default();
     let remote = controllers.iter().find(|one| !address::stays_on_machine(&one.host));
     remote.is_some_and(|one| reader.says(file, &[&format!("{}:{}", one.host, one.port)]))
 }

@@ -11,7 +11,6 @@ use crate::shared::resolved::exports::Export;
 use knowledge::kafka::cluster_id::IdValue;
 use model::Form;
 use model::doubts::KEYS;
-use model::stage::Stages;
 use reading::compose::Basis;
 use reading::source::role_of;
 
@@ -40,7 +39,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
         return;
     }
 
-    let followed = Stages::of(model).followed_variables();
+    let followed = model.compose.stages.followed_variables();
     let handed_over = handed_over(reader);
     let env_files = model.unread.iter().filter(|unread| unread.form == Form::EnvFile);
     for file in others.into_iter().chain(env_files.map(|unread| unread.span.file)) {
@@ -73,7 +72,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
 
 /// Whether the user has named the files of its project. No script has a say then.
 fn is_started_by_user(model: &Model, node: &Node) -> bool {
-    let starts = node.process.and_then(|at| Stages::of(model).starts.get(&at.deployment));
+    let starts = node.process.and_then(|at| model.compose.stages.starts.get(&at.deployment));
     starts.is_some_and(|starts| starts.basis() == Basis::User)
 }
 

@@ -92,7 +92,7 @@ fn index_controllers<'m>(clusters: &[Cluster], model: &'m Model) -> ByVoter<'m> 
 /// The entry in the list of a container that has its own name.
 fn own_voter<'m>(model: &Model, container: &'m Node) -> Option<quorum::Address<'m>> {
     let is_own = |host: &str| !address::is_loopback(host) && model.resolve(container, host) == Resolved::Own;
-    quorum::addresses(container)?.into_iter().find(|voter| is_own(&voter.host))
+    container.quorum_addresses()?.into_iter().find(|voter| is_own(&voter.host))
 }
 
 /// The cluster that the one at `position` is meant for, if it only has brokers in property files.
@@ -115,7 +115,7 @@ fn home_of_brokers(
 /// The cluster of a voter of the broker, in the nearest folder around both.
 fn listed_cluster(broker: &Node, by_voter: &ByVoter<'_>) -> Option<usize> {
     for folder in path::upwards(&broker.folder) {
-        for voter in quorum::addresses(broker)? {
+        for voter in broker.quorum_addresses()? {
             if let Some(found) = by_voter.get(&(folder, voter.host, voter.port)) {
                 return *found;
             }

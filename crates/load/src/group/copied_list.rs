@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
-use model::quorum::{self, Address};
+use model::quorum::Address;
 use model::{Cluster, Resolved};
 
 /// Each list is compared with each controller, and one slip joins only two.
@@ -26,7 +26,9 @@ pub(super) fn separate(clusters: &mut Vec<Cluster>, model: &Model) {
 /// The nodes of each quorum. `None` unless there are several lists, and each has controllers of its own for all of its entries.
 fn by_quorum(cluster: &Cluster, model: &Model) -> Option<Vec<Vec<NodeRef>>> {
     let nodes = || cluster.nodes.iter().filter_map(|at| model.node(*at));
-    let text = |node| quorum::list(node).map(Text::as_str);
+    fn text(node: &Node) -> Option<&str> {
+        node.quorum_list().map(Text::as_str)
+    }
     let first = text(nodes().next()?);
     if nodes().all(|node| text(node) == first) {
         return None;
@@ -34,7 +36,7 @@ fn by_quorum(cluster: &Cluster, model: &Model) -> Option<Vec<Vec<NodeRef>>> {
 
     let mut parts = BTreeMap::new();
     for node in nodes() {
-        let part: &mut Vec<NodeRef> = parts.entry(quorum::addresses(node)?).or_default();
+        let part: &mut Vec<NodeRef> = parts.entry(node.quorum_addresses()?).or_default();
         part.extend((!node.is_controller()).then_some(node.at));
     }
     if !(2..=MOST_LISTS).contains(&parts.len()) {
@@ -47,7 +49,7 @@ fn by_quorum(cluster: &Cluster, model: &Model) -> Option<Vec<Vec<NodeRef>>> {
         for entry in list {
             let position = unseated.iter().position(|node| is_at(model, node, entry))?;
             let controller = unseated.swap_remove(position);
-            has_copy |= quorum::addresses(controller).as_ref() != Some(list);
+            has_copy |= controller.quorum_addresses().as_ref() != Some(list);
             part.push(controller.at);
         }
         part.order();

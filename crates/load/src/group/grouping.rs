@@ -25,8 +25,7 @@ use crate::select::Selected;
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
 use knowledge::kafka::list;
-use model::stage::Stage;
-use model::{Cluster, Clusters, Table, quorum};
+use model::{Cluster, Clusters, Table};
 use reading::sort::Union;
 
 const ALONE: &str = "no other node uses the same controllers";
@@ -147,7 +146,7 @@ fn by_stage(model: &Model, nodes: Vec<NodeRef>) -> impl Iterator<Item = (&str, V
 
 /// The name of the node's Compose stage, or an empty string.
 fn compose_stage(model: &Model, node: NodeRef) -> &str {
-    model.node(node).and_then(|node| Stage::of(model, node)).map_or("", |stage| &stage.name)
+    model.node(node).and_then(|node| model.stage_of(node.process)).map_or("", |stage| &stage.name)
 }
 
 /// Records why a node is in the cluster even though its file looks unused.
@@ -231,7 +230,7 @@ fn divided_inventories(model: &Model) -> HashSet<&String> {
     for node in model.nodes.iter() {
         if let Some(host) = &node.host
             && node.is_controller()
-            && quorum::list(node).is_none_or(|list| list.known().is_none())
+            && node.quorum_list().is_none_or(|list| list.known().is_none())
         {
             controllers.entry(&host.inventory).or_default().push(node);
         }
@@ -248,7 +247,7 @@ fn repeat_id_across_groups(nodes: &[&Node]) -> bool {
 
 /// Whether each controller lists as many voters as there are controllers. A repeated id is then a mistake, not a second cluster.
 fn fill_one_quorum(controllers: &[&Node]) -> bool {
-    let entries = |node: &Node| Some(list::filled(quorum::list(node)?.slice()).count());
+    let entries = |node: &Node| Some(list::filled(node.quorum_list()?.slice()).count());
     controllers.iter().all(|node| entries(node) == Some(controllers.len()))
 }
 

@@ -7,7 +7,7 @@ use super::side_by_side;
 use super::view::{Entry, Id, QuorumView, Token, Words};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::{Table, quorum};
+use model::Table;
 
 /// The nodes with their views of the quorum.
 #[derive(Clone, Copy)]
@@ -169,9 +169,9 @@ impl Copies {
         for node in members.iter().filter_map(|n| all.nodes.get(*n)) {
             let Some(id) = node.id() else { continue };
             found.ids.insert(id);
-            found.controllers += usize::from(quorum::is_meant_as_controller(node));
+            found.controllers += usize::from(node.is_meant_as_controller());
 
-            if quorum::spans_hosts(node) {
+            if node.quorum_spans_hosts() {
                 for pattern in by_name::patterns(&node.name) {
                     found.near.entry(pattern).or_default().insert(id);
                 }
@@ -188,7 +188,7 @@ impl Copies {
             (Ordering::Equal, true) => likeness::have_same_keys(a, b),
             (Ordering::Equal, false) | (Ordering::Less, true) => side_by_side::are_copies(a, b, all.sources),
             (Ordering::Less, false) => {
-                quorum::spans_hosts(a)
+                a.quorum_spans_hosts()
                     && likeness::have_same_tuning(a, b)
                     && side_by_side::are_numbered(a, b, all.sources)
             }
@@ -199,7 +199,7 @@ impl Copies {
         }
 
         let has_host = |p: String| self.near.get(&p).is_some_and(|ids| ids.len() > 1);
-        quorum::spans_hosts(a)
+        a.quorum_spans_hosts()
             && (by_name::for_two_hosts(&a.name, &b.name) || by_name::patterns(&a.name).any(has_host))
     }
 }

@@ -2,14 +2,14 @@
 
 use crate::shared::prelude::*;
 use knowledge::spelling::is_near;
-use model::{Resolved, quorum};
+use model::Resolved;
 
 /// The service that `host` is meant for: a controller with nearly that name, which a list of containers leaves out.
 pub(super) fn service_for<'m>(model: &'m Model, node: &Node, host: &str) -> Option<&'m str> {
     let at = node.process.filter(|at| model.is_unknown_to(*at, host))?;
 
     let mut listed = Vec::new();
-    for other in quorum::addresses(node)?.iter().filter(|other| other.host != host) {
+    for other in node.quorum_addresses()?.iter().filter(|other| other.host != host) {
         match model.resolve(node, &other.host) {
             Resolved::Own => listed.push(node.at),
             Resolved::Node(controller) => listed.push(controller.at),

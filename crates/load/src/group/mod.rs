@@ -21,7 +21,6 @@ use crate::select::Selected;
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
 use model::doubts::{About, Doubt, Target};
-use model::unused_files::may_all_be_unused;
 use model::{Cluster, Clusters};
 
 const SIDE_BY_SIDE: &str = "kraftlint assumes that the nodes are one cluster, because they are defined next to each other. If they are not, \
@@ -41,14 +40,14 @@ pub(crate) fn clusters(
         grouping::group(model, &reader.sources, &reader.options, scripts, selected, reader.names.of_root());
     assume_copies_run(&reader.sources, model, selected);
     let guess = Doubt::assumed(About::OneCluster, SIDE_BY_SIDE);
-    Inferred::of_mut(model).doubts.add(guess, guesses.side_by_side.into_iter().map(Target::Node));
+    model.doubts.add(guess, guesses.side_by_side.into_iter().map(Target::Node));
     record_guessed_joins(model, &clusters, guesses.by_voter, selected);
 
     // Clients and commands could not tell a second cluster from the containers that it repeats.
     let is_second = |cluster: &Cluster| {
         let first = cluster.nodes.first().and_then(|at| model.node(*at));
         first.is_some_and(|node| selected.in_second_cluster.contains(&node.anchor.file))
-            && may_all_be_unused(model, cluster)
+            && model.may_all_be_unused(cluster)
     };
     let (second, first): (Vec<Cluster>, Vec<Cluster>) = clusters.into_iter().partition(is_second);
     let mut clusters = Clusters::from(first);
@@ -82,20 +81,19 @@ fn record_guessed_joins(
         }
     }
 
-    let inferred = Inferred::of_mut(model);
-    inferred.doubts.add(Doubt::assumed(About::JoinedByVoter, SAME_VOTER), in_doubt);
-    inferred.joined_by_guess = joined;
+    model.doubts.add(Doubt::assumed(About::JoinedByVoter, SAME_VOTER), in_doubt);
+    for node in &mut model.nodes {
+        node.joined_by_guess = joined.get(&node.at).copied();
+    }
 }
 
 fn assume_copies_run(sources: &Sources, model: &mut Model, selected: &Selected) {
-    let copies = model.nodes.iter().filter(|node| selected.assumed.contains(&node.anchor.file));
-    for (node, file) in Vec::from_iter(copies.map(|node| (node.at, node.anchor.file))) {
+    for node in model.nodes.iter_mut().filter(|node| selected.assumed.contains(&node.anchor.file)) {
         let text = format!(
             "kraftlint assumes that {} configures a separate node. If it is only a backup, skip it with --exclude.",
-            path::file_name(sources.name(file))
+            path::file_name(sources.name(node.anchor.file))
         );
-        let inferred = Inferred::of_mut(model);
-        inferred.doubts.add(Doubt::assumed(About::OneCluster, text), [Target::Node(node)]);
-        inferred.copies.insert(node);
+        model.doubts.add(Doubt::assumed(About::OneCluster, text), [Target::Node(node.at)]);
+        node.is_assumed_copy = true;
     }
 }

@@ -8,7 +8,6 @@ use super::members::Nodes;
 use super::series::{self, Series};
 use super::view::Token;
 use crate::shared::prelude::*;
-use model::quorum;
 
 /// Nodes that are looked at together.
 pub(crate) struct Scope<'m> {
@@ -46,7 +45,7 @@ impl<'m> Scopes<'m> {
         let mut units = Groups::default();
         for n in free {
             let Some(node) = all.nodes.get(*n) else { continue };
-            let is_open = || quorum::list(node).is_some_and(|list| list.known().is_none());
+            let is_open = || node.quorum_list().is_some_and(|list| list.known().is_none());
             let unit = match (node.process, &node.host) {
                 // Without addresses, only the inventory shows that brokers belong to a single controller.
                 (_, Some(host)) if is_open() => (None, host.inventory.as_str()),

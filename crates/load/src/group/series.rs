@@ -5,7 +5,6 @@
 use super::members::Nodes;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::quorum;
 
 /// Nodes whose names only differ in numbers, with one controller for each voter.
 pub(super) struct Series<'m> {
@@ -41,7 +40,7 @@ pub(super) fn side_by_side<'m>(all: Nodes<'m>, free: &[NodeRef]) -> Vec<Series<'
 }
 
 fn fill_one_quorum(all: Nodes<'_>, nodes: &[&Node]) -> bool {
-    let controllers = Vec::from_iter(nodes.iter().filter(|node| quorum::is_meant_as_controller(node)));
+    let controllers = Vec::from_iter(nodes.iter().filter(|node| node.is_meant_as_controller()));
     let ids = distinct(controllers.iter().filter_map(|node| node.id())).len();
     ids > 1 && ids == controllers.len() && controllers.iter().any(|node| all.entries(node.at).len() == ids)
 }

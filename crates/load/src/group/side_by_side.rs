@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::{Cluster, Naming, Platform, quorum};
+use model::{Cluster, Naming};
 
 /// Nodes with the same place are side by side.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -91,11 +91,7 @@ pub(super) fn join(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources
 /// Those that somebody has written down one by one. Pods and the hosts of inventories have other things in common.
 fn nodes<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m Node> {
     let all = cluster.nodes.iter().filter_map(|at| model.node(*at));
-    all.filter(|node| {
-        node.host.is_none()
-            && !model.is_pod(node)
-            && !matches!(model.platform(node.process), Platform::Workflow)
-    })
+    all.filter(|node| node.host.is_none() && !model.is_pod(node) && !model.is_in_workflow(node))
 }
 
 fn is_loose(node: &Node) -> bool {
@@ -124,7 +120,7 @@ fn to_join(
     }
 
     if let [(home, member)] = *with_quorum
-        && quorum::addresses(member).is_some()
+        && member.quorum_addresses().is_some()
     {
         let cluster = clusters.get(home)?;
         // A broker is like another broker, even if a controller comes first.

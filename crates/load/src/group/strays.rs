@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use crate::shared::likeness::{self, have_own_data, have_own_ports, have_same_tuning};
 use crate::shared::prelude::*;
-use model::quorum::{self, Address};
+use model::quorum::Address;
 use model::{Cluster, Naming, Stack};
 
 /// More clusters than this in one place are a collection of examples. An incomplete one is still reported as such.
@@ -91,9 +91,7 @@ fn places<'m, K: Ord, I: IntoIterator<Item = K>>(
 ) -> Places<'m, K> {
     let mut places = Places::new();
     for (at, cluster) in clusters.iter().enumerate() {
-        for node in
-            nodes(model, cluster).filter(|node| quorum::needs_controllers(node) && node.id().is_some())
-        {
+        for node in nodes(model, cluster).filter(|node| node.needs_controllers() && node.id().is_some()) {
             for place in of(node) {
                 places.entry(place).or_default().entry(at).or_insert(node);
             }
@@ -209,7 +207,7 @@ fn may_be_stray(model: &Model, cluster: &Cluster) -> bool {
 /// A voter with the address of a broker makes that broker look complete.
 fn stands_alone(model: &Model, cluster: &Cluster) -> bool {
     let is_voter = |node: &Node| {
-        quorum::may_be_controller(node)
+        node.may_be_controller()
             || node.voters().zip(node.id()).is_none_or(|((_, voters), id)| voters.get(id).is_some())
     };
     cluster.complete && nodes(model, cluster).any(is_voter)
@@ -259,7 +257,7 @@ fn home(clusters: &[Cluster], at: usize, near: &BTreeMap<usize, &Node>, model: &
 /// Do both list the same ids, and have exactly one controller for each between them?
 fn are_all_voters(model: &Model, stray: &Cluster, home: &Cluster) -> bool {
     let controllers =
-        || nodes(model, stray).chain(nodes(model, home)).filter(|node| quorum::is_meant_as_controller(node));
+        || nodes(model, stray).chain(nodes(model, home)).filter(|node| node.is_meant_as_controller());
     let mut ids = Vec::from_iter(controllers().filter_map(Node::id));
     ids.order();
     ids.len() > 1 && controllers().all(|node| node.voter_ids().as_ref() == Some(&ids))
@@ -269,11 +267,11 @@ fn are_all_voters(model: &Model, stray: &Cluster, home: &Cluster) -> bool {
 fn was_left_unedited(model: &Model, single: &Cluster, home: &Cluster) -> bool {
     let ([only], [first, _, ..]) = (single.nodes.as_slice(), home.nodes.as_slice()) else { return false };
     let Some((node, peer)) = model.node(*only).zip(model.node(*first)) else { return false };
-    let has_sample = matches!(quorum::addresses(node).as_deref(), Some([entry]) if entry.host == "localhost");
+    let has_sample = matches!(node.quorum_addresses().as_deref(), Some([entry]) if entry.host == "localhost");
     let has_none =
-        quorum::list(node).is_none() && node.is_complete() && node.is_broker() && !node.is_controller();
+        node.quorum_list().is_none() && node.is_complete() && node.is_broker() && !node.is_controller();
     if !(has_sample || has_none)
-        || !quorum::spans_hosts(peer)
+        || !peer.quorum_spans_hosts()
         || nodes(model, home).any(|other| other.id() == node.id())
     {
         return false;
@@ -320,7 +318,7 @@ enum Likeness {
 }
 
 fn likeness(stray: &Node, peer: &Node) -> Option<Likeness> {
-    let (own, theirs) = (quorum::addresses(stray)?, quorum::addresses(peer)?);
+    let (own, theirs) = (stray.quorum_addresses()?, peer.quorum_addresses()?);
     if own == theirs {
         return Some(Likeness::Same);
     }

@@ -14,7 +14,7 @@ use crate::shared::prelude::*;
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::voter;
 use model::links::initial;
-use model::{DeploymentRef, Resolved, Stack, Table, quorum};
+use model::{DeploymentRef, Resolved, Stack, Table};
 
 /// Something by which an entry finds a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -180,7 +180,7 @@ impl<'m> Viewer<'m> {
         if !in_quorum {
             return view;
         }
-        if quorum::may_be_controller(node) {
+        if node.may_be_controller() {
             view.gives.extend(node.id().map(Token::Id));
         }
         if let Some(machine) = self.machine(node) {
@@ -241,7 +241,7 @@ impl<'m> Viewer<'m> {
 
         view.keys.extend(view.entries.iter().filter_map(|e| e.outside));
         if let Some((host, list)) =
-            node.host.as_ref().zip(quorum::list(node)).filter(|(_, list)| list.known().is_none())
+            node.host.as_ref().zip(node.quorum_list()).filter(|(_, list)| list.known().is_none())
         {
             view.keys.push(self.numbers.of(Common::OfInventory(&host.inventory, list.as_str())));
         }
@@ -265,7 +265,7 @@ impl<'m> Viewer<'m> {
                 // Its own name or loopback: the node itself, if it opens that port for the quorum.
                 let loopback = address::is_loopback(host);
                 entry.own = may_be(node, id) && (listens(node, port) || id.is_none() && !loopback);
-                entry.own &= loopback || quorum::may_be_controller(node);
+                entry.own &= loopback || node.may_be_controller();
                 if let Some(machine) = self.machine(node)
                     && loopback
                 {

@@ -151,7 +151,15 @@ fn replace(model: &mut Model, node: Node, parts: &[FileId]) {
     match parts.first().and_then(|first| model.nodes.get_mut(*first)) {
         Some(old) => {
             let (name, files, folder) = (old.name.clone(), old.files.clone(), old.folder.clone());
-            *old = Node { at: old.at, anchor: old.anchor, name, files, folder, ..node };
+            *old = Node {
+                at: old.at,
+                anchor: old.anchor,
+                name,
+                files,
+                folder,
+                numbering: old.numbering.take(),
+                ..node
+            };
         }
         None => _ = model.add(node),
     }

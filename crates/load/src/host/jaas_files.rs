@@ -6,13 +6,12 @@ use crate::shared::setups::Setups;
 
 /// Records the nodes with SASL whose setup has such a file.
 pub(super) fn find(reader: &Reader<'_>, model: &mut Model) {
-    let may_need_one = |node: &&Node| {
+    let may_need_one = |node: &Node| {
         node.process.is_none()
             && node.host.is_none()
             && node.settings.iter().any(|setting| setting.key().ends_with("sasl.jaas.config"))
     };
-    let nodes = Vec::from_iter(model.nodes.iter().filter(may_need_one));
-    if nodes.is_empty() {
+    if !model.nodes.iter().any(may_need_one) {
         return;
     }
 
@@ -21,6 +20,10 @@ pub(super) fn find(reader: &Reader<'_>, model: &mut Model) {
     let setups = Setups::around(model.nodes.iter().map(|node| node.folder.as_str()));
     let reach = setups.reach(files.iter().map(String::as_str));
 
-    let found = nodes.iter().filter(|node| reach.covers(&node.folder)).map(|node| node.at).collect();
-    Inferred::of_mut(model).beside_jaas_file = found;
+    let found = model
+        .nodes
+        .iter()
+        .filter(|node| may_need_one(node))
+        .map(|node| (node.at, reach.covers(&node.folder)));
+    model.update_nodes(found.collect(), |node, is_beside| node.is_beside_jaas_file = is_beside);
 }

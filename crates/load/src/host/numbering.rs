@@ -2,15 +2,13 @@
 
 use crate::shared::prelude::*;
 use crate::shared::{standalone, template};
-use model::inferred::{Inferred, Numbering};
-use model::spread::is_on_unlisted_hosts;
+use model::Numbering;
 use reading::jinja::Syntax;
 
 /// For the templates that were filled in without an inventory, where the node id stays unknown.
 pub(super) fn add_for_unlisted_hosts(reader: &mut Reader<'_>, model: &mut Model) {
     let mut found = Vec::new();
-    for node in model.nodes.iter().filter(|node| node.process.is_none() && is_on_unlisted_hosts(model, node))
-    {
+    for node in model.nodes.iter().filter(|node| node.process.is_none() && model.is_on_unlisted_hosts(node)) {
         let file = reader.sources.template_of(node.anchor.file);
         let name = reader.sources.name(file).to_owned();
         let Some(text) = reader.text(&name) else { continue };
@@ -18,7 +16,7 @@ pub(super) fn add_for_unlisted_hosts(reader: &mut Reader<'_>, model: &mut Model)
         let unfilled = standalone::node(file, "", "", &parsed, node.versions, false);
         found.extend(find(&unfilled, &text).map(|numbering| (node.at, numbering)));
     }
-    Inferred::of_mut(model).numberings.extend(found);
+    model.update_nodes(found, |node, numbering| node.numbering = Some(numbering));
 }
 
 /// Where both start to count. That needs no inventory.

@@ -11,7 +11,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &mut Model) {
     }
 
     let mounts = mounts_of_others(model);
-    let mut found = HashMap::default();
+    let mut found = Vec::new();
     for node in controllers {
         let Some((_, voters)) = node.voters() else { continue };
         let file = reader.sources.name(node.anchor.file);
@@ -20,10 +20,10 @@ pub(super) fn find(reader: &Reader<'_>, model: &mut Model) {
         let mounting = voters.iter().filter(|voter| voter.host().is_some_and(mounts_it));
         let ids = Vec::from_iter(mounting.filter_map(|voter| voter.id));
         if ids.len() > 1 {
-            found.insert(node.at, ids);
+            found.push((node.at, ids));
         }
     }
-    Inferred::of_mut(model).mounted_by_voters = found;
+    model.update_nodes(found, |node, ids| node.mounted_by_voters = ids);
 }
 
 /// Each name of a container that is not a node, with each file or folder that it mounts.

@@ -10,7 +10,7 @@ use crate::shared::standalone;
 use crate::shared::starts::{change, reads_variables};
 use knowledge::kafka::placeholder;
 use knowledge::script::{Edit, PossibleEdits, ServerStart};
-use model::{JaasFile, Table, forget_answers};
+use model::{JaasFile, Table};
 use reading::text::{HOLE, Holes as _};
 
 /// Applies the commands in `scripts` to the nodes of property files.
@@ -96,7 +96,7 @@ fn edit(
             let Some(node) = nodes.get_mut(at) else { continue };
             node.incomplete
                 .get_or_insert_with(|| gap(edit.file.place(), "its lines are added to another file"));
-            forget_answers(node);
+            node.forget_answers();
         }
     }
 

@@ -65,14 +65,9 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
             node.quorum_of_group = group_templates::quorum_of_group(reader, &node, text.as_str());
         }
         group_templates::keep_port_of_loop(&mut node, &text);
-        let numbering = numbering::find(&node, &text);
+        node.numbering =
+            numbering::find(&node, &text).filter(|_| !is_shadowed && !renumbered.covers(&candidate.path));
         let node = model.add(node);
-        if let Some(numbering) = numbering
-            && !is_shadowed
-            && !renumbered.covers(&candidate.path)
-        {
-            Inferred::of_mut(model).numberings.insert(node, numbering);
-        }
         model.documents.push(Document::of_node(*file, Arc::new(parsed), node));
         // For its comments.
         reader.parse(*file);

@@ -22,7 +22,7 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, file: FileId, pars
     let limit = value(LIMIT).cloned();
 
     reader.log.note(path, limit.is_some(), NOTE);
-    Inferred::of_mut(model).topic_files.entry(None).or_default().push(TopicFile { file, name, limit });
+    model.topic_files.entry(None).or_default().push(TopicFile { file, name, limit });
 }
 
 /// `orders` for `orders.properties` and `topic-orders.properties`.
@@ -65,18 +65,14 @@ pub(super) fn give_to_commands(reader: &mut Reader<'_>, model: &mut Model) {
         reader.log.note(&path, true, NOTE);
         applied.insert(file);
     }
-    Inferred::of_mut(model)
-        .topic_files
-        .entry(None)
-        .or_default()
-        .retain(|topic| !applied.contains(&topic.file));
+    model.topic_files.entry(None).or_default().retain(|topic| !applied.contains(&topic.file));
 }
 
 /// The paths of the files with each name.
 type Namesakes = HashMap<String, Vec<String>>;
 
 fn path_of_file(topic: &Topic) -> Option<&str> {
-    model::unread_config_file(topic).map(Text::as_str)
+    topic.unread_config_file().map(Text::as_str)
 }
 
 fn find(model: &Model, topic: &Topic, namesakes: &Namesakes) -> Option<String> {

@@ -6,8 +6,9 @@ use super::service_hash;
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use knowledge::image::dockerfile;
+use model::BuildSource;
 use model::Platform;
-use model::inputs::{self, Content, Part, Parts, Takes};
+use model::inputs::{Content, Part, Parts, Takes};
 use model::subject::{Route, Subject};
 use reading::compose::Build;
 use reading::container::{FORM_OF, OtherOption, VARIABLES_FROM};
@@ -56,13 +57,13 @@ pub(super) fn add(opener: &Opener<'_>, model: &Model, node: &Node, process: &Pro
     if let Some(build) = &process.build {
         add_build(opener, build, process.name.span(), parts);
     }
-    for (image, build) in Inferred::of(model).base_images.get(&node.at).into_iter().flatten() {
+    for (image, build) in &node.base_images {
         let mut base = Parts::new();
         add_build(opener, build, image.span(), &mut base);
         add_build_options(build, &mut base);
         Subject::BaseImage(image.to_string()).add_to(parts, Part::object(base, image.span()));
     }
-    if node.process.is_some_and(|at| Inferred::of(model).built_elsewhere.contains(&at)) {
+    if process.build_source != BuildSource::Own {
         add_link(process, parts);
     }
 }
@@ -79,7 +80,7 @@ fn add_build_options(build: &Build, parts: &mut Parts) {
     let arguments = build.args.iter().map(|(name, value)| (format!("build.args.{name}"), value));
     for (name, value) in arguments.chain([("build.target".to_owned(), &build.target)]) {
         let Some(value) = value.clone() else { continue };
-        Subject::Field(name).add_to(parts, inputs::part(Content::Text(value), Takes::Restart));
+        Subject::Field(name).add_to(parts, Part::new(Content::Text(value), Takes::Restart));
     }
 }
 
@@ -87,9 +88,7 @@ fn add_build_options(build: &Build, parts: &mut Parts) {
 fn is_left_to_compose(opener: &Opener<'_>, model: &Model, node: &Node) -> bool {
     let has_playbook =
         node.host.as_ref().is_some_and(|host| opener.reader.deliveries.contains_key(&host.folder));
-    matches!(model.platform(node.process), Platform::Compose)
-        && !model::swarm::is_in_swarm(model, node)
-        && !has_playbook
+    matches!(model.platform(node.process), Platform::Compose) && !model.is_in_swarm(node) && !has_playbook
 }
 
 fn is_in_definition(option: &OtherOption) -> bool {
@@ -132,7 +131,7 @@ pub(super) fn add_preparations(opener: &Opener<'_>, model: &Model, node: &Node, 
             continue;
         }
 
-        let hidden = |text: &Text| inputs::part(Content::Text(text.clone()), Takes::ManualRestart);
+        let hidden = |text: &Text| Part::new(Content::Text(text.clone()), Takes::ManualRestart);
         let mut own = Parts::new();
         Subject::field("image").add_to(&mut own, other.image.as_ref().map(hidden));
         for (at, word) in other.words().enumerate() {
@@ -170,7 +169,7 @@ fn add_build(opener: &Opener<'_>, build: &Build, place: Span, parts: &mut Parts)
         (Some(inline), _) => inline.clone(),
         (None, Ok(file)) => {
             let text = Text::decoded(String::from_utf8_lossy(file.content.bytes()), place);
-            Subject::Dockerfile.add_to(parts, inputs::part(Content::File(file), Takes::Restart));
+            Subject::Dockerfile.add_to(parts, Part::new(Content::File(file), Takes::Restart));
             text
         }
         (None, Err(_)) => return,
@@ -199,7 +198,7 @@ fn add_option(opener: &Opener<'_>, option: &OtherOption, parts: &mut Parts) {
     if let Some(file) = file.as_ref().and_then(|file| opener.part(file, value.span(), Takes::ManualRestart)) {
         subject.add_to(parts, file);
     } else if is_content {
-        subject.add_to(parts, inputs::part(Content::Text(value.clone()), takes));
+        subject.add_to(parts, Part::new(Content::Text(value.clone()), takes));
     } else if let Some(Part { content: Content::Values(list), .. }) = parts.get_mut(name) {
         list.push(value.clone());
     } else {
@@ -209,7 +208,7 @@ fn add_option(opener: &Opener<'_>, option: &OtherOption, parts: &mut Parts) {
 
 fn content(opener: &Opener<'_>, mount: &Mount, takes: Takes) -> Option<Part> {
     match &mount.source {
-        MountSource::Content(text) => Some(inputs::part(Content::Text(text.clone()), takes)),
+        MountSource::Content(text) => Some(Part::new(Content::Text(text.clone()), takes)),
         // An absolute path is on a host. Only a play that puts a file there makes it known.
         MountSource::Bind(_, Some(name))
             if mount.beside().is_some() || opener.reader.sources.find(name).is_some() =>

@@ -2,7 +2,7 @@
 
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::inputs::{self, Content, DEFINITION, Parts, Takes};
+use model::inputs::{Content, DEFINITION, Part, Parts, Takes};
 use model::subject::Subject;
 
 /// The keys that tell the items of a list apart, so that a new item does not rename the others.
@@ -73,7 +73,7 @@ pub(super) fn of(root: &Value, takes: impl Fn(&str) -> Option<Takes>) -> Parts {
     let mut parts = Parts::new();
     for (path, values) in leaves.into_iter().filter(|(path, _)| !is_among(path, &BOOKKEEPING)) {
         if let Some(takes) = takes(&path) {
-            Subject::Field(path).add_to(&mut parts, inputs::part(Content::Values(values), takes));
+            Subject::Field(path).add_to(&mut parts, Part::new(Content::Values(values), takes));
         }
     }
     parts
@@ -81,7 +81,7 @@ pub(super) fn of(root: &Value, takes: impl Fn(&str) -> Option<Takes>) -> Parts {
 
 /// Adds what the platform compares to decide on a new container.
 pub(super) fn add_definition(words: Vec<Text>, parts: &mut Parts) {
-    Subject::Definition(DEFINITION).add_to(parts, inputs::part(Content::Values(words), Takes::Restart));
+    Subject::Definition(DEFINITION).add_to(parts, Part::new(Content::Values(words), Takes::Restart));
 }
 
 fn flatten(value: &Value, path: &str, out: &mut Vec<(String, Vec<Text>)>) {

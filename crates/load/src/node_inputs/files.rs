@@ -3,7 +3,7 @@
 use std::cell::{Cell, OnceCell, RefCell};
 
 use crate::shared::prelude::*;
-use model::inputs::{self, Content, File, Part, Parts, Takes};
+use model::inputs::{Content, File, Part, Parts, Takes};
 use model::subject::{Route, Subject};
 use reading::source::{Glob, ReadError};
 
@@ -52,7 +52,7 @@ impl<'r> Opener<'r> {
             Err(ReadError::Other(why)) if why == TOO_MANY_BYTES => Content::BeyondLimit(TOO_MANY_BYTES),
             Err(_) => return None,
         };
-        Some(inputs::part(content, takes))
+        Some(Part::new(content, takes))
     }
 
     pub(super) fn is_folder(&self, name: &str) -> bool {
@@ -81,7 +81,7 @@ impl<'r> Opener<'r> {
         }
         let names = self.names_below(folder);
         if names.len() > MAX_FILES {
-            return Some(inputs::part(Content::BeyondLimit(TOO_MANY_FILES), takes));
+            return Some(Part::new(Content::BeyondLimit(TOO_MANY_FILES), takes));
         }
 
         let mut parts = Parts::new();

@@ -100,7 +100,7 @@ fn ties<'m>(model: &'m Model, project: &'m Deployment, nodes: &[&'m Node]) -> Ha
             false => Tie::None,
         };
         ties.insert(name, tie);
-        for needed in model::needed_services(service) {
+        for needed in service.needed_services() {
             dependents.entry(needed).or_default().push(name);
         }
     }

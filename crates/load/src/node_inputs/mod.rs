@@ -21,13 +21,13 @@ mod unread;
 mod unrelated;
 mod workload;
 
+use model::inputs::Parts;
 use std::cell::LazyCell;
 
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use files::Opener;
 use kubernetes::Kubernetes;
-use model::applied::Applied;
 
 pub(crate) fn collect(
     reader: &Reader<'_>,
@@ -35,34 +35,36 @@ pub(crate) fn collect(
     objects: &Objects,
     candidates: &[(Candidate, FileId)],
 ) {
-    let mut inputs = std::mem::take(&mut model.inputs);
     let opener = Opener::new(reader, model);
     let mut kubernetes = Kubernetes::new(&opener, model, objects, candidates);
 
     let disk = LazyCell::new(|| host::disk::Disk::new(&opener, model));
 
+    let mut inputs = Vec::new();
     for node in &model.nodes {
-        let parts = inputs.nodes.entry(node.at).or_default();
+        let mut parts = Parts::new();
         if let Some(objects) = kubernetes.of(node) {
             parts.insert("objects".to_owned(), objects);
         } else if let Some(process) = model.process_of(node) {
-            container::add_preparations(&opener, model, node, parts);
-            container::add(&opener, model, node, process, parts);
+            container::add_preparations(&opener, model, node, &mut parts);
+            container::add(&opener, model, node, process, &mut parts);
         }
 
         if let Some(deliveries) = node.host.as_ref().and_then(|host| reader.deliveries.get(&host.folder)) {
-            host::ansible::add(&opener, node, deliveries, parts);
+            host::ansible::add(&opener, node, deliveries, &mut parts);
         } else if node.process.is_none() {
-            disk.add(node, parts);
+            disk.add(node, &mut parts);
         }
+        inputs.push((node.at, parts));
     }
 
-    inputs.unread = unread::files(&opener, model, objects);
+    let of_unread = unread::files(&opener, model, objects);
     let deployers = deployers::find(&opener, model, objects, candidates);
     drop((kubernetes, disk));
-    Applied::of_mut(model).deployers = deployers;
+    model.applied.deployers = deployers;
     let (searched, doubt) = unfollowed::find(reader, model, objects);
-    Applied::of_mut(model).searched = searched;
-    Applied::of_mut(model).doubts.extend(doubt);
-    model.inputs = inputs;
+    model.applied.searched = searched;
+    model.applied.doubts.extend(doubt);
+    model.unread_inputs = of_unread;
+    model.update_nodes(inputs, |node, parts| node.inputs = parts);
 }

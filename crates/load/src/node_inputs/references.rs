@@ -8,7 +8,7 @@ use super::index::{Applied, Index};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::kubernetes::decoded;
-use model::inputs::{self, Content, Part, Parts, Takes};
+use model::inputs::{Content, Part, Parts, Takes};
 use model::subject::{Route, Subject};
 
 /// Stands for all keys of an object.
@@ -65,10 +65,10 @@ impl<'o> References<'o> {
                 let name = if one.is_made { without_hash(name) } else { name };
                 let subject = Subject::object(kind, &format!("{name}{number}"));
 
-                let earlier = parts.get(&subject.to_string()).map_or(&[][..], inputs::referrers);
+                let earlier = parts.get(&subject.to_string()).map_or(&[][..], |part| &part.referrers);
                 let referrers = [earlier, &referrers].concat();
                 let object = Part::object(content, one.object.title().span());
-                subject.add_to(parts, inputs::with_referrers(object, referrers));
+                subject.add_to(parts, Part { referrers, ..object });
             }
         }
     }
@@ -102,7 +102,7 @@ fn data(one: &Applied<'_>, keys: &BTreeSet<&str>, takes: Takes) -> Parts {
                 text = Text::decoded(plain, text.span());
             }
             Subject::File(Route::Inside, key.as_str().to_owned())
-                .add_to(&mut parts, inputs::part(Content::Text(text), takes));
+                .add_to(&mut parts, Part::new(Content::Text(text), takes));
         }
     }
     parts

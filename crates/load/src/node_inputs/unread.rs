@@ -8,7 +8,6 @@ use crate::platform::kubernetes::kustomize::components;
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use model::Form;
-use model::applied::Applied;
 use model::inputs::File;
 
 pub(super) fn files(opener: &Opener<'_>, model: &Model, objects: &Objects) -> HashMap<FileId, Vec<File>> {
@@ -45,7 +44,7 @@ pub(super) fn files(opener: &Opener<'_>, model: &Model, objects: &Objects) -> Ha
                 all.retain(|one| one.id.is_none_or(|id| id == file || !compared.contains(&id)))
             }
             Form::Chart(_) => {
-                let values = Applied::of(model).unread_values.get(sources.name(file));
+                let values = model.applied.unread_values.get(sources.name(file));
                 all.extend(open(opener, values.map_or(&[], Vec::as_slice)));
                 all = unrelated::chart(opener.reader, all);
             }

@@ -3,7 +3,6 @@
 use super::written::Written;
 use crate::shared::identity::{Key, addresses};
 use crate::shared::prelude::*;
-use model::quorum;
 
 /// The lines that reach a node, also those that a later line replaces.
 pub(super) fn lines(model: &Model, sources: &Sources) -> HashSet<(FileId, usize)> {
@@ -44,7 +43,7 @@ impl Identities {
         let mut all: HashMap<Mark, HashSet<Mark>> = HashMap::default();
         for node in &model.nodes {
             let own = [node.settings.get("advertised.listeners"), node.id_setting()];
-            let voters = quorum::list(node).map(|list| marks_of_text(list, sources)).unwrap_or_default();
+            let voters = node.quorum_list().map(|list| marks_of_text(list, sources)).unwrap_or_default();
             for voter in voters.into_iter().take(MOST_VOTERS) {
                 all.entry(voter)
                     .or_default()

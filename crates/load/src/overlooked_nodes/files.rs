@@ -10,7 +10,6 @@ use crate::shared::reader::has_any;
 use crate::shared::{signs, standalone};
 use crate::unread;
 use knowledge::image::samples::is_sample;
-use model::finished::Finished;
 use reading::compose::Problem;
 use reading::properties;
 use reading::source::role_of;
@@ -60,7 +59,7 @@ fn is_prose_or_code(name: &str) -> bool {
 pub(super) fn reported(model: &Model, sources: &Sources) -> HashSet<FileId> {
     let mut places = Vec::from_iter(model.unread.iter().map(|unread| unread.span));
     places.extend(model.left_out.iter().map(|gap| gap.span));
-    places.extend(Inferred::of(model).set_aside.iter().filter(|file| file.is_guess).map(|file| file.place));
+    places.extend(model.selection.set_aside.iter().filter(|file| file.is_guess).map(|file| file.place));
     for problem in &model.problems {
         if let Problem::NotSeen(gap) = problem {
             places.push(gap.span);
@@ -79,7 +78,7 @@ pub(super) fn followed(reader: &Reader<'_>, model: &Model) -> HashSet<FileId> {
     let sources = &reader.sources;
     let mut files = HashSet::from_iter(model.documents.iter().map(|document| document.file));
     files.retain(|file| !matches!(role_of(sources.name(*file)), Some(Role::Yaml | Role::Script)));
-    files.extend(&Finished::of(model).files);
+    files.extend(&model.finished.files);
     files.extend(&reader.sourced);
     files.extend(model.bitnami_releases.iter().flat_map(|release| &release.files));
     files.extend(sources.ids().filter_map(|file| Some(sources.file(file).rendering()?.template)));
@@ -121,7 +120,7 @@ pub(super) fn is_exempt(reader: &Reader<'_>, model: &Model, manifests: &Manifest
         || is_input
         || is_sample_for_node
         || is_prose_or_code(name)
-        || Inferred::of(model).test_data.contains(&file)
+        || model.selection.test_data.contains(&file)
         || ansible::is_test_of_role(reader, name)
         || is_stock(reader, file)
 }

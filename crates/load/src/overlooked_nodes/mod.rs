@@ -20,7 +20,7 @@ use checked::Identities;
 use formatters::Formatters;
 use knowledge::image;
 use model::Phase;
-use model::inferred::{Inferred, Obstacle, Overlooked};
+use model::selection::{Obstacle, Overlooked};
 pub(crate) use unfollowed::note_windows_scripts;
 use written::{Entry, SIGNS, Written};
 
@@ -104,7 +104,7 @@ impl Account<'_> {
         let followed = files::followed(reader, model);
         let of_nodes = OnceCell::new();
         let set_aside: HashMap<FileId, &String> =
-            Inferred::of(model).set_aside.iter().map(|file| (file.place.file, &file.what)).collect();
+            model.selection.set_aside.iter().map(|file| (file.place.file, &file.what)).collect();
 
         let mut found = Vec::new();
         for file in

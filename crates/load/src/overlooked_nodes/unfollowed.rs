@@ -3,7 +3,7 @@
 use crate::shared::prelude::*;
 use model::Platform;
 use model::file_note::FileNote;
-use model::inferred::{Inferred, Obstacle, Overlooked};
+use model::selection::{Obstacle, Overlooked};
 
 const TOOL: &str = "kafka-storage";
 
@@ -71,7 +71,7 @@ fn formats_storage(line: &str) -> bool {
 /// Lists those scripts among the `notes`, which are sorted by path.
 pub(crate) fn note_windows_scripts(sources: &Sources, model: &Model, notes: &mut Vec<FileNote>) {
     for script in
-        Inferred::of(model).overlooked.iter().filter(|one| matches!(one.obstacle, Obstacle::WindowsScript))
+        model.selection.overlooked.iter().filter(|one| matches!(one.obstacle, Obstacle::WindowsScript))
     {
         let path = sources.name(script.place.file).to_owned();
         if let Err(position) = notes.binary_search_by(|note| note.path.cmp(&path)) {

@@ -7,7 +7,7 @@ use knowledge::image::dockerfile;
 use reading::compose::Build;
 
 pub(crate) fn collect(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
-    let mut found: HashMap<NodeRef, Vec<(Text, Build)>> = HashMap::default();
+    let mut found = Vec::new();
     let (mut open, mut seen) = (Vec::new(), HashSet::default());
     for node in &model.nodes {
         let Some(build) = model.process_of(node).and_then(|process| process.build.as_deref()) else {
@@ -27,11 +27,11 @@ pub(crate) fn collect(reader: &mut Reader<'_>, model: &mut Model, candidates: &[
             };
             if seen.insert((node, build.file())) {
                 open.extend(used_by(reader, build).into_iter().map(|image| (node, image)));
-                found.entry(node).or_default().push((image, build.clone()));
+                found.push((node, (image, build.clone())));
             }
         }
     }
-    Inferred::of_mut(model).base_images = found;
+    model.update_nodes(found, |node, base| node.base_images.push(base));
 }
 
 fn used_by(reader: &mut Reader<'_>, build: &Build) -> Vec<Text> {

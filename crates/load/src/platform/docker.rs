@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
+use model::BuildSource;
 use model::{Endpoint, EndpointKind, Instance, Networking, Parsed, Phase, Platform, Workload};
 use reading::compose::{Attachment, Project, Service};
 
@@ -40,7 +41,7 @@ pub(crate) fn deployment(platform: Platform, project: Project) -> Deployment {
         other_endpoints: Vec::new(),
         namespace: None,
         problems,
-        doubts: Vec::new(),
+        ..Deployment::default()
     }
 }
 
@@ -86,6 +87,7 @@ fn process(service: Service) -> Process {
         file: service.file,
         image: service.image,
         build: service.build,
+        build_source: BuildSource::Own,
         environment: service.environment,
         environment_incomplete: service.environment_incomplete,
         mounts: service.mounts,
@@ -112,6 +114,7 @@ fn process(service: Service) -> Process {
         other_options: service.other_options,
         needs: service.needs,
         outgoing: Default::default(),
+        started: None,
         parsed: Parsed::default(),
     }
 }

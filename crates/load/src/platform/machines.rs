@@ -8,7 +8,7 @@ use crate::shared::prelude::*;
 use crate::shared::rendered::Rendered;
 use knowledge::kafka::jaas;
 use model::Document;
-use model::firewall::{Firewall, former};
+use model::firewall::Firewall;
 use model::handlers::Outcome;
 use model::stage::Selection;
 use reading::compose::Project;
@@ -114,14 +114,11 @@ impl Machines {
         reader.rendered_units = self.units;
         reader.rendered = self.rendered;
         model.clients.extend(self.clients);
-        for (machine, firewalls) in &self.firewalls {
-            model.firewalls.insert(machine.clone(), firewalls.iter().map(former::of).collect());
-        }
-        Inferred::of_mut(model).unlisted_hosts = self.unlisted;
-        Inferred::of_mut(model).firewalls = self.firewalls;
-        Inferred::of_mut(model).tool_folders.extend(self.tool_folders);
+        model.hosts.unlisted = self.unlisted;
+        model.hosts.firewalls = self.firewalls;
+        model.hosts.tool_folders.extend(self.tool_folders);
         for (host, outcomes) in self.outcomes {
-            Inferred::of_mut(model).outcomes.entry(host).or_default().extend(outcomes);
+            model.hosts.outcomes.entry(host).or_default().extend(outcomes);
         }
         for (host, deliveries) in self.deliveries {
             reader.deliveries.entry(host).or_default().extend(deliveries);
@@ -131,7 +128,7 @@ impl Machines {
             let profiles = self.profiles.get(&[&deployment.files[..], &deployment.env_files].concat());
             let at = model.deployments.push(deployment);
             let selection = profiles.map(|profiles| (at, vec![Selection::of_profiles(profiles.clone())]));
-            Inferred::of_mut(model).stages.selections.extend(selection);
+            model.compose.stages.selections.extend(selection);
         }
         for (node, properties) in self.nodes {
             let (file, node) = (node.anchor.file, model.add(node));

@@ -31,7 +31,8 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
         if !found.is_empty() {
             reader.log.note(&candidate.path, true, "service containers of a workflow");
             reader.log.comments.extend(tree.comments());
-            out.extend(found.into_iter().map(|project| docker::deployment(Platform::Workflow, project)));
+            let platform = || if is_gitlab { Platform::GitLabJob } else { Platform::GitHubJob };
+            out.extend(found.into_iter().map(|project| docker::deployment(platform(), project)));
         }
     }
     out

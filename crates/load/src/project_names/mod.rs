@@ -14,7 +14,6 @@ use crate::shared::routines::PROJECT_NAME;
 use crate::shared::transfers::Transfer;
 use model::launch::Launch;
 use model::project_name::{NameSource, ProjectName, Site, WorkingDirectory};
-use model::stage::Stages;
 use model::{Clusters, DeploymentRef};
 use reading::compose::{Start, is_default_file, name_from_folder};
 use reading::text::{HOLE, fits};
@@ -39,7 +38,7 @@ pub(crate) fn add(
     clusters: &Clusters,
     files: &[(Candidate, FileId)],
 ) -> HashMap<Span, Vec<FileId>> {
-    let launches = &Inferred::of(model).launches;
+    let launches = &model.compose.launches;
     if launches.is_empty() {
         return HashMap::default();
     }
@@ -52,7 +51,7 @@ pub(crate) fn add(
         let Some(deployment) = model.deployments.get(*at) else { continue };
         let mut on_hosts = sites.get(at).cloned().unwrap_or_default();
         on_hosts.retain(|one| one.is_up);
-        let stages = Stages::of(model);
+        let stages = &model.compose.stages;
         if let Some(starts) =
             stages.starts.get(at).filter(|_| stages.all.contains_key(at) || deployment.host.is_some())
         {
@@ -74,10 +73,9 @@ pub(crate) fn add(
         names.insert(*at, project.name(site));
     }
 
-    let inferred = Inferred::of_mut(model);
-    inferred.project_names = names;
+    model.compose.project_names = names;
     for (at, places) in commands {
-        inferred.launches.entry(at).or_default().own_commands = places;
+        model.compose.launches.entry(at).or_default().own_commands = places;
     }
     projects_by_call(model, &sites)
 }
@@ -97,7 +95,7 @@ fn projects_by_call(
 }
 
 fn by_key(model: &Model) -> HashMap<&str, &ProjectName> {
-    let Inferred { launches, project_names, .. } = Inferred::of(model);
+    let (launches, project_names) = (&model.compose.launches, &model.compose.project_names);
     project_names.iter().filter_map(|(at, name)| Some((launches.get(at)?.key.as_str(), name))).collect()
 }
 

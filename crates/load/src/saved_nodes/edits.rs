@@ -5,7 +5,7 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use super::{Homes, home_of_saved};
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
-use model::finished::{Digests, FOLDER, Finished};
+use model::finished::{Digests, FOLDER};
 
 /// A file of a general format counts if it has one of these.
 const TEXT_SIGNS: [&str; 5] = ["kafka", "kraft", "quorum", "node.id", "server.properties"];
@@ -17,7 +17,7 @@ impl Homes {
             return;
         }
         let mut digests = self.digests_of_sources(reader, model);
-        let finished = Finished::of_mut(model);
+        let finished = &mut model.finished;
 
         for (folder, home) in &self.0 {
             let mut now = digests.remove(folder).unwrap_or_default();
@@ -26,8 +26,7 @@ impl Homes {
             }
 
             let key = reader.names.below_root(&path::child(folder, FOLDER)).to_owned();
-            let then =
-                reader.options.earlier.and_then(|earlier| Finished::of(earlier.model).digests.get(&key));
+            let then = reader.options.earlier.and_then(|earlier| earlier.model.finished.digests.get(&key));
             if let Some(source) = then.and_then(|then| edited_alone(then, &now)) {
                 finished.outdated.extend(home.files.iter().map(|file| (*file, source.clone())));
             }

@@ -2,8 +2,7 @@
 
 use super::{Covers, Homes};
 use crate::shared::prelude::*;
-use model::finished::Finished;
-use model::{Form, Unread, is_finished};
+use model::{Form, Unread};
 use reading::compose::Problem;
 
 impl Homes {
@@ -24,12 +23,12 @@ impl Homes {
         };
         model.unread.retain(|one| !is_closed(one));
         // Saved nodes that only complete their containers say nothing about a further one.
-        Inferred::of_mut(model).overlooked.retain(|one| {
+        model.selection.overlooked.retain(|one| {
             covers(one.place) < if one.process.is_some() { Covers::Deployments } else { Covers::Settings }
         });
         model.left_out.retain(|gap| covers(gap.span) < Covers::Deployments);
 
-        let saved_files = Finished::of(model).files.clone();
+        let saved_files = model.finished.files.clone();
         model.problems.retain(|problem| {
             let Problem::NotSeen(gap) = problem else { return true };
             saved_files.contains(&gap.span.file)
@@ -38,13 +37,13 @@ impl Homes {
         });
 
         let charts = model.bitnami_releases.iter().map(|release| release.place);
-        Finished::of_mut(model).charts = charts.filter(|place| covers(*place) > Covers::Nothing).collect();
+        model.finished.charts = charts.filter(|place| covers(*place) > Covers::Nothing).collect();
     }
 }
 
 /// The folders above the files that define a finished node. A chart there is what makes that node.
 fn folders_of_finished<'r>(reader: &'r Reader<'_>, model: &Model) -> HashSet<&'r str> {
-    let nodes = model.nodes.iter().filter(|node| is_finished(model, node) && node.process.is_some());
+    let nodes = model.nodes.iter().filter(|node| node.is_finished && node.process.is_some());
     let files = nodes.map(|node| reader.sources.name(reader.sources.origin(node.anchor).file));
     files.flat_map(path::folders_above).collect()
 }

@@ -8,8 +8,7 @@ use crate::shared::likeness;
 use crate::shared::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::voter;
-use model::stage::Stage;
-use model::{Platform, quorum};
+use model::Platform;
 
 /// For each of the `saved` nodes, the one of `nodes` that it is. No node is given twice.
 pub(super) fn find(model: &Model, nodes: &[NodeRef], saved: &[Saved]) -> Vec<Option<NodeRef>> {
@@ -59,7 +58,7 @@ fn in_saved_stages(model: &Model, nodes: &[NodeRef], saved: &[Saved]) -> Vec<Nod
     }
 
     let mut scores: BTreeMap<&str, (usize, bool)> = BTreeMap::new();
-    for (node, stage) in all().filter_map(|node| Some((node, Stage::of(model, node)?))) {
+    for (node, stage) in all().filter_map(|node| Some((node, model.stage_of(node.process)?))) {
         let ids = node.cluster_ids.iter().filter_map(|id| {
             if let IdValue::Known(id) = &id.value { Some(("cluster.id", id.as_str())) } else { None }
         });
@@ -78,7 +77,7 @@ fn in_saved_stages(model: &Model, nodes: &[NodeRef], saved: &[Saved]) -> Vec<Nod
         chosen.extend(scores.iter().rev().max_by_key(|(_, score)| **score).map(|(stage, _)| *stage));
     }
     let counts =
-        |node: &&Node| Stage::of(model, node).is_none_or(|stage| chosen.contains(&stage.name.as_str()));
+        |node: &&Node| model.stage_of(node.process).is_none_or(|stage| chosen.contains(&stage.name.as_str()));
     all().filter(counts).map(|node| node.at).collect()
 }
 
@@ -127,7 +126,7 @@ pub(super) fn quorum_hosts(node: &Node) -> Vec<Cow<'_, str>> {
     if has_made_up_name(node) {
         return Vec::new();
     }
-    let hosts: Vec<&str> = match (node.voters(), quorum::list(node)) {
+    let hosts: Vec<&str> = match (node.voters(), node.quorum_list()) {
         (Some((_, voters)), _) => voters.iter().filter_map(|voter| voter.host()).collect(),
         (None, Some(list)) => voter::bootstrap_servers(list.slice())
             .iter()
@@ -184,11 +183,11 @@ impl<'m> Index<'m> {
     /// Each cluster has a node 1, so a node that only looks for controllers on its own machine needs the same list.
     fn by_id(&self, saved: &Saved) -> Option<NodeRef> {
         let fits = |node: &Node| {
-            let Some((server, list)) = saved.server.as_ref().zip(quorum::list(node).and_then(Text::known))
+            let Some((server, list)) = saved.server.as_ref().zip(node.quorum_list().and_then(Text::known))
             else {
                 return may_be(node, saved);
             };
-            share_controller(node, server) || quorum::list(server).and_then(Text::known) == Some(list)
+            share_controller(node, server) || server.quorum_list().and_then(Text::known) == Some(list)
         };
         only(self.ids.get(&saved.id()?)?, fits)
     }

@@ -4,7 +4,7 @@
 //! difference in a key of the founding checks is reported, and the saved values are then judged in a view of their own.
 
 use crate::shared::prelude::*;
-use model::finished::{Difference, FOUNDING_KEYS, Finished, View};
+use model::finished::{Difference, FOUNDING_KEYS, View};
 
 pub(super) fn complete(model: &mut Model, at: NodeRef, saved: Node, view: View) {
     let Some(node) = model.nodes.get_mut(at) else { return };
@@ -15,10 +15,8 @@ pub(super) fn complete(model: &mut Model, at: NodeRef, saved: Node, view: View) 
         None => differences = fill_node(node, &saved),
     }
     node.files.extend(saved.files);
-
-    let finished = Finished::of_mut(model);
-    finished.nodes.insert(at);
-    finished.differences.extend(differences);
+    node.is_finished = true;
+    model.finished.differences.extend(differences);
 }
 
 /// What an operator adds is right, and not the user's to change. So only the values of the resource are filled in.
@@ -35,7 +33,7 @@ fn fill_resource(node: &mut Node, saved: &Node) {
             node.settings.set(setting.clone());
         }
     }
-    model::forget_answers(node);
+    node.forget_answers();
 }
 
 fn fill_node(node: &mut Node, saved: &Node) -> Vec<Difference> {

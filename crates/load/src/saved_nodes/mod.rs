@@ -22,7 +22,7 @@ use std::collections::BTreeMap;
 use crate::discover::Found;
 use crate::shared::prelude::*;
 use crate::shared::standalone;
-use model::finished::{FOLDER, Finished, View};
+use model::finished::{FOLDER, View};
 use saved::Saved;
 
 /// The folders with saved nodes, by their homes.
@@ -75,7 +75,7 @@ impl Homes {
         }
 
         let mut residents: HashMap<String, Vec<NodeRef>> = HashMap::default();
-        for node in model.nodes.iter().filter(|node| !model::unused_files::may_be_unused(model, node)) {
+        for node in model.nodes.iter().filter(|node| !model.may_be_unused(node)) {
             if let Some((home, _)) = self.above(&node.folder) {
                 residents.entry(home.clone()).or_default().push(node.at);
             }
@@ -98,10 +98,8 @@ impl Homes {
 
         replace::remove(model, &replaced);
         for (folder, container, node) in new {
-            let at = model.add(node);
-            Finished::of_mut(model).nodes.insert(at);
-            Finished::of_mut(model).successors.insert(folder.clone(), at);
-            Finished::of_mut(model).unpublished.extend(container.map(|place| (at, place)));
+            let at = model.add(Node { is_finished: true, unpublished_by: container, ..node });
+            model.finished.successors.insert(folder.clone(), at);
         }
     }
 
@@ -122,7 +120,7 @@ impl Home {
         view: View,
     ) -> Vec<Node> {
         let saved = saved::read(reader, &path::child(folder, FOLDER), &self.files);
-        Finished::of_mut(model).files.extend(&self.files);
+        model.finished.files.extend(&self.files);
         let matches = matching::find(model, nodes, &saved);
 
         let mut strays = Vec::new();
@@ -146,7 +144,7 @@ impl Home {
             }
         }
 
-        nodes.retain(|at| !Finished::of(model).nodes.contains(at));
+        nodes.retain(|at| model.node(*at).is_none_or(|node| !node.is_finished));
         strays
     }
 }

@@ -2,8 +2,8 @@
 
 use super::matching::{is_one_node, quorum_hosts};
 use crate::shared::prelude::*;
-use model::finished::{FOUNDING_KEYS, Finished};
-use model::{Through, quorum};
+use model::Through;
+use model::finished::FOUNDING_KEYS;
 
 /// Those of the `nodes` that may be what the `new` ones are made of.
 pub(super) fn stood_in_for<'m>(model: &'m Model, nodes: &[NodeRef], new: &[Node]) -> Vec<&'m Node> {
@@ -35,14 +35,14 @@ fn is_partly_known(model: &Model, node: &Node) -> bool {
 /// A file for a single node on `localhost` that nothing is known to start, such as the one in the image of a machine.
 fn is_draft(node: &Node) -> bool {
     let is_loose = node.process.is_none() && node.host.is_none() && node.starts.is_empty();
-    is_loose && quorum::addresses(node).is_some_and(|all| all.len() == 1)
+    is_loose && node.quorum_addresses().is_some_and(|all| all.len() == 1)
 }
 
 /// One container may stand for the nodes of several hosts. Returns its place if it does not publish the port of this controller.
 pub(super) fn closed_container(model: &Model, replaced: &[&Node], new: &Node) -> Option<Span> {
     let [container] = replaced else { return None };
     let port = new.controller_listeners()?.first()?.port()?;
-    let is_on_each_host = is_one_node(model, container) && quorum::spans_hosts(new);
+    let is_on_each_host = is_one_node(model, container) && new.quorum_spans_hosts();
     (is_on_each_host && matches!(model.through(container, port), Through::No)).then_some(container.anchor)
 }
 
@@ -58,9 +58,7 @@ pub(super) fn remove(model: &mut Model, replaced: &HashSet<NodeRef>) {
         document.node = document.node.and_then(|at| moved.get(&at).copied());
     }
 
-    let finished = Finished::of_mut(model);
-    finished.nodes = finished.nodes.iter().filter_map(|at| moved.get(at).copied()).collect();
-    for difference in &mut finished.differences {
+    for difference in &mut model.finished.differences {
         difference.node = moved.get(&difference.node).copied().unwrap_or(difference.node);
     }
 }

@@ -85,6 +85,6 @@ fn server(reader: &Reader<'_>, file: FileId, folder: &str, parsed: &Properties) 
         Setting::new(line.key.clone(), value, Origin::File)
     });
     let mut node = Node { settings: settings.collect(), incomplete: None, ..node };
-    model::forget_answers(&mut node);
+    node.forget_answers();
     node
 }

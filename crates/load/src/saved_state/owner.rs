@@ -7,9 +7,8 @@ use crate::shared::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use model::Cluster;
 use model::change::Side;
-use model::stage::{Stage, Stages};
-use model::state::{Owner, address_in_files, address_of};
-use model::unused_files::may_all_be_unused;
+use model::stage::Stage;
+use model::state::{Owner, address_of};
 use reading::state::{State, Value};
 
 /// What tells one cluster from another. A set is empty if it is not known.
@@ -32,16 +31,15 @@ struct Fit {
 
 pub(super) fn find(state: &State, name: Option<&str>, root_name: &str, files: Side<'_>) -> Owner {
     let saved = Marks::of_state(state);
-    let stages = Stages::of(files.model);
+    let stages = &files.model.compose.stages;
     let mut clusters =
         Vec::from_iter(files.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()));
     clusters.retain(|(_, cluster)| name.is_none_or(|name| is_called(cluster, name, root_name, files.model)));
     // Files that describe the containers a second time would fit just as well.
-    if clusters.iter().any(|(_, cluster)| !may_all_be_unused(files.model, cluster)) {
-        clusters.retain(|(_, cluster)| !may_all_be_unused(files.model, cluster));
+    if clusters.iter().any(|(_, cluster)| !files.model.may_all_be_unused(cluster)) {
+        clusters.retain(|(_, cluster)| !files.model.may_all_be_unused(cluster));
     }
-    clusters
-        .order_by_key(|(_, cluster)| !Stage::of_cluster(files.model, cluster).is_some_and(Stage::is_live));
+    clusters.order_by_key(|(_, cluster)| !files.model.stage_of_cluster(cluster).is_some_and(Stage::is_live));
 
     let mut fits = Vec::from_iter(
         clusters.into_iter().map(|(at, cluster)| (saved.fit(&Marks::of_files(cluster, files.model)), at)),
@@ -67,7 +65,7 @@ pub(super) fn find(state: &State, name: Option<&str>, root_name: &str, files: Si
 
 /// A name without a stage means any of them.
 fn is_called(cluster: &Cluster, name: &str, root_name: &str, model: &Model) -> bool {
-    let Some(stage) = Stage::of_cluster(model, cluster).filter(|_| cluster.name != name) else {
+    let Some(stage) = model.stage_of_cluster(cluster).filter(|_| cluster.name != name) else {
         return cluster.name == name;
     };
     let numbered = cluster.name.strip_prefix(name).is_some_and(|rest| rest.starts_with('#'));
@@ -75,7 +73,7 @@ fn is_called(cluster: &Cluster, name: &str, root_name: &str, model: &Model) -> b
         && (numbered
             || cluster.name == path::child(name, &stage.name)
             || cluster.name == stage.name && name == root_name
-            || Stages::of(model).plain_name(&cluster.name).as_deref() == Some(name))
+            || model.compose.stages.plain_name(&cluster.name).as_deref() == Some(name))
 }
 
 impl Marks {
@@ -103,7 +101,7 @@ impl Marks {
             }
         }
         for node in &nodes {
-            marks.listeners.extend(address_in_files(node));
+            marks.listeners.extend(node.address_in_files());
             marks.voters.extend(controllers(node).map(str::to_lowercase));
         }
         if cluster.complete {

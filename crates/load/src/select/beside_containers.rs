@@ -23,8 +23,7 @@ use super::unused::{Sign, Unused, find_unused, have_all_controllers};
 use super::{drafts, references, samples};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::unused_files::is_needed_by;
-use model::{doubts, project_of, quorum};
+use model::doubts;
 
 /// The group in which the files of a cluster that also runs in containers stay among themselves.
 pub(super) const WITHOUT_CONTAINERS: &str = "without containers";
@@ -73,7 +72,7 @@ pub(super) fn decide<'s>(
 fn notes<'s>(projects: &Projects<'_>, files: &'s [Server]) -> Vec<(&'s Server, Verdict)> {
     let is_needed = |file: &Server| {
         let containers = projects.containers_with_voter_of(file);
-        !containers.is_empty() && is_needed_by(&file.node, &containers)
+        !containers.is_empty() && file.node.is_needed_by(&containers)
     };
     let excerpts =
         files.iter().filter(|file| matches!(file.verdict, Verdict::Excerpt) && !projects.may_read(file));
@@ -116,7 +115,7 @@ fn copies_at_same_address<'s>(
             elsewhere.insert(file.file);
         }
         let cluster = (
-            in_whole_project.and_then(project_of),
+            in_whole_project.and_then(Node::project),
             likeness::coordinator(container).filter(|_| in_whole_project.is_none()),
         );
         by_cluster.add(cluster, (file, container));
@@ -166,7 +165,7 @@ fn container_of_one_machine<'m>(model: &Model, projects: &Projects<'m>, file: &S
         || !path::is_below(&container.folder, by_name::home(file.folder()))
         || has_number_of_other_host(file, container)
         || containers.iter().any(|other| other.id().is_none())
-        || is_needed_by(&file.node, &containers);
+        || file.node.is_needed_by(&containers);
     (!may_be_further_node).then_some(container)
 }
 
@@ -194,7 +193,7 @@ fn second_clusters(
     let mut by_cluster = Groups::default();
     for &Unused { file, sign } in unused {
         let (container, project) = match sign {
-            Sign::Draft(container) => (container, project_of(container)),
+            Sign::Draft(container) => (container, container.project()),
             Sign::Twin(container) => (container, None),
             _ => continue,
         };
@@ -283,7 +282,7 @@ fn repeated_container<'m>(
 
 /// A controller need not advertise an address, so `bus3.properties` may be the only sign that it is the voter at `bus3`.
 fn is_named_after_other_voter(file: &Server, is_other: impl Fn(&str) -> bool) -> bool {
-    let voters = quorum::addresses(&file.node).unwrap_or_default();
+    let voters = file.node.quorum_addresses().unwrap_or_default();
     let is_in_path = |host: &str| file.path.split(['/', '.']).any(|part| part.eq_ignore_ascii_case(host));
     voters.iter().any(|voter| is_other(&voter.host) && is_in_path(&voter.host))
 }

@@ -5,8 +5,8 @@ use super::templates::is_named_like_example;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
 use knowledge::kafka::cluster_id::{IdSource, IdValue};
-use model::inferred::Contradiction;
 use model::quorum;
+use model::selection::Contradiction;
 
 /// Their values are compared as they are written.
 const PLAIN_KEYS: [&str; 4] =
@@ -60,7 +60,7 @@ fn plain_values(copy: &Node, container: &Node, key: &str) -> Option<[Text; 2]> {
 
 fn voter_lists(copy: &Node, container: &Node) -> Option<[Text; 2]> {
     let lists = plain_values(copy, container, "controller.quorum.voters")?;
-    let (own, other) = (quorum::addresses(copy)?, quorum::addresses(container)?);
+    let (own, other) = (copy.quorum_addresses()?, container.quorum_addresses()?);
     // A node may call itself `localhost`.
     let is_same = |(a, b): (&quorum::Address<'_>, &quorum::Address<'_>)| {
         let is_local = own.len() == 1 && (address::is_loopback(&a.host) || address::is_loopback(&b.host));

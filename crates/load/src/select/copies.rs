@@ -6,7 +6,6 @@ use crate::discover::Found;
 use crate::shared::likeness;
 use crate::shared::owner::{self, Owner};
 use crate::shared::prelude::*;
-use model::quorum;
 
 pub(super) fn decide(servers: &mut Servers) {
     // Until it is shown to run, a copy is no evidence for another one.
@@ -26,7 +25,7 @@ pub(super) fn decide(servers: &mut Servers) {
 fn is_of_other_cluster(servers: &Servers, copy: &Server, original: &str) -> bool {
     let path = path::child(copy.folder(), original);
     let Some(original) = servers.at(&path) else { return false };
-    quorum::spans_hosts(&copy.node)
+    copy.node.quorum_spans_hosts()
         && !likeness::share_quorum(&copy.node, &original.node)
         && likeness::have_own_hosts(&copy.node, &original.node)
 }
@@ -72,7 +71,7 @@ struct Peers<'s> {
 impl<'s> Peers<'s> {
     /// Those in the nearest folder in which each voter has a file.
     fn of(servers: &'s Servers, copy: &Server) -> Peers<'s> {
-        let voters = quorum::addresses(&copy.node).map_or(0, |voters| voters.len());
+        let voters = copy.node.quorum_addresses().map_or(0, |voters| voters.len());
         let is_peer = |other: &&Server| {
             (other.runs() || other.is_named_like_copy()) && likeness::share_quorum(&copy.node, &other.node)
         };
@@ -97,7 +96,7 @@ impl<'s> Peers<'s> {
 }
 
 fn controllers(files: &[&Server]) -> usize {
-    files.iter().flat_map(|file| file.nodes()).filter(|node| quorum::is_meant_as_controller(node)).count()
+    files.iter().flat_map(|file| file.nodes()).filter(|node| node.is_meant_as_controller()).count()
 }
 
 /// Was it copied from the folder of another host, and then left behind?
@@ -158,7 +157,7 @@ fn as_unedited_copy(servers: &Servers, copy: &Server) -> Option<Verdict> {
 
     let assume = |why| Verdict::Needed { why, is_assumed: true };
     let is_among_nodes = peers.running.iter().any(|other| !other.has_id_of(copy));
-    if quorum::is_meant_as_controller(&copy.node) && quorum::list(&copy.node).is_some() {
+    if copy.node.is_meant_as_controller() && copy.node.quorum_list().is_some() {
         let lacks_voter = !missing_voters(&copy.node, &peers.running).is_empty();
         let is_for_voter = lacks_voter && (peers.are_enough || is_among_nodes);
         return is_for_voter

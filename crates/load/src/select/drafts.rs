@@ -8,7 +8,7 @@ use super::references;
 use super::servers::Server;
 use crate::shared::likeness::{self, Address, advertised};
 use crate::shared::prelude::*;
-use model::{DeploymentRef, quorum};
+use model::DeploymentRef;
 
 /// A file is compared with this many containers that have its id, and as many that have its address.
 const MOST_COMPARED: usize = 16;
@@ -69,8 +69,8 @@ fn keep_clusters_whole(drafts: &mut Vec<(&Server, &Node)>, files: &[&Server]) {
 
 /// The only voter is a cluster by itself, and a broker on another machine joins the containers.
 fn needs_other_files(node: &Node) -> bool {
-    let Some(voters) = quorum::addresses(node) else { return true };
-    if quorum::is_meant_as_controller(node) {
+    let Some(voters) = node.quorum_addresses() else { return true };
+    if node.is_meant_as_controller() {
         return voters.len() > 1;
     }
     voters.iter().any(|voter| address::is_loopback(&voter.host))
@@ -78,7 +78,7 @@ fn needs_other_files(node: &Node) -> bool {
 
 /// Its voters, or else its ZooKeeper.
 fn coordinators(node: &Node) -> Vec<Address<'_>> {
-    match quorum::addresses(node) {
+    match node.quorum_addresses() {
         Some(voters) => voters.into_iter().map(|voter| (voter.host, voter.port)).collect(),
         None => Vec::from_iter(likeness::zookeeper(node).map(|servers| (Cow::from(servers), 0))),
     }
@@ -139,7 +139,7 @@ impl<'m> Containers<'m> {
 
     fn add(&mut self, at: DeploymentRef, node: &'m Node, process: &'m Process) {
         let deployed = self.deployments.entry(at).or_default();
-        deployed.controllers += usize::from(node.roles().is_none() || quorum::is_meant_as_controller(node));
+        deployed.controllers += usize::from(node.roles().is_none() || node.is_meant_as_controller());
         deployed.may_need_file |= may_need_file(node, process);
 
         let names = process.instance.endpoints.iter().map(|own| address::lower(own.host.as_str()));
@@ -161,7 +161,7 @@ impl<'m> Containers<'m> {
         for home in homes(file) {
             let mut lists = Vec::new();
             // With another id, a broker may be a further one that was copied from the container.
-            if node.id().is_none() || quorum::is_meant_as_controller(node) {
+            if node.id().is_none() || node.is_meant_as_controller() {
                 lists.extend(likeness::hosts(node).filter_map(|host| self.by_host.get(&(home, host))));
             }
             lists.extend(node.id().and_then(|id| self.by_id.get(&(home, id))));
@@ -179,7 +179,8 @@ impl<'m> Containers<'m> {
         let Some(deployed) = container.process.and_then(|at| self.deployments.get(&at.deployment)) else {
             return false;
         };
-        let lacks_voters = |one| quorum::addresses(one).is_some_and(|all| all.len() > deployed.controllers);
+        let lacks_voters =
+            |one: &Node| one.quorum_addresses().is_some_and(|all| all.len() > deployed.controllers);
         if deployed.may_need_file || lacks_voters(node) || lacks_voters(container) {
             return false;
         }
@@ -228,6 +229,6 @@ fn has_same_local_port(file: &Server, container: &Node) -> bool {
 
 /// Those that say where a voter is.
 fn voter_hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
-    let hosts = quorum::addresses(node).into_iter().flatten().map(|voter| voter.host);
+    let hosts = node.quorum_addresses().into_iter().flatten().map(|voter| voter.host);
     hosts.filter(|host| !address::is_loopback(host))
 }

@@ -3,7 +3,6 @@
 use super::servers::{Server, Servers, Verdict};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::quorum;
 
 /// What a file that starts a node nearly always has.
 const NEEDED: [&str; 3] = ["listeners", "controller.listener.names", "log.dirs"];
@@ -17,7 +16,7 @@ fn is_excerpt(file: &Server) -> bool {
     let missing = NEEDED.iter().filter(|key| file.node.settings.get(key).is_none());
     let is_incomplete = match missing.count() {
         0 => false,
-        1 => quorum::list(&file.node).is_none(),
+        1 => file.node.quorum_list().is_none(),
         _ => true,
     };
     may_run && !is_called_like_settings(&file.path) && file.node.is_kraft() && is_incomplete

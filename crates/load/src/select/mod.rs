@@ -32,7 +32,7 @@ use crate::shared::log::Log;
 use crate::shared::prelude::*;
 use model::doubts::{About, Doubt, Target};
 use model::file_note::FileNote;
-use model::inferred::{Contradiction, Inferred, SetAside};
+use model::selection::{Contradiction, SetAside};
 use servers::{Server, Servers, Verdict};
 
 /// What the later phases need to know of the decisions.
@@ -129,7 +129,7 @@ impl Selected {
             let text = format!(
                 "kraftlint assumes that a node uses {name}. If the file is unused, skip it with --exclude."
             );
-            let doubts = &mut Inferred::of_mut(model).doubts;
+            let doubts = &mut model.doubts;
             if self.excerpts.contains(&file) && self.in_second_cluster.contains(&file) {
                 doubts.add(Doubt::assumed(About::Note, text.clone()), [Target::File(file)]);
             }

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::servers::Server;
 use crate::shared::likeness::{self, Address};
 use crate::shared::prelude::*;
-use model::{DeploymentRef, Platform, project_of, quorum};
+use model::{DeploymentRef, Platform};
 
 /// A file is compared with this many projects that have one of its voters.
 const MOST_COMPARED: usize = 16;
@@ -45,7 +45,7 @@ impl<'m> Project<'m> {
     fn add(&mut self, node: &'m Node, process: &'m Process, sources: &'m Sources) {
         self.nodes.push(node);
         self.has_unknown_node |= node.id().is_none();
-        self.controllers += usize::from(quorum::is_meant_as_controller(node));
+        self.controllers += usize::from(node.is_meant_as_controller());
         self.names
             .extend(process.instance.endpoints.iter().map(|own| (address::lower(own.host.as_str()), node)));
 
@@ -65,7 +65,7 @@ impl<'m> Project<'m> {
     }
 
     pub(super) fn has_all_controllers(&self, node: &Node) -> bool {
-        quorum::addresses(node).is_some_and(|voters| voters.len() <= self.controllers)
+        node.quorum_addresses().is_some_and(|voters| voters.len() <= self.controllers)
     }
 
     pub(super) fn mounts_files_beside(&self, file: &Server) -> bool {
@@ -132,7 +132,7 @@ impl<'m> Projects<'m> {
 
     fn index(&mut self, project: DeploymentRef, node: &'m Node, mounted: Option<&'m str>) {
         let folder = node.folder.as_str();
-        for voter in quorum::addresses(node).unwrap_or_default() {
+        for voter in node.quorum_addresses().unwrap_or_default() {
             for folder in path::upwards(folder).take(NEAR).filter(|_| !address::is_loopback(&voter.host)) {
                 let listing = self.near_voter.entry((folder, (voter.host.clone(), voter.port))).or_default();
                 if listing.len() < MOST_COMPARED && !listing.contains(&project) {
@@ -142,7 +142,7 @@ impl<'m> Projects<'m> {
             for folder in mounted.into_iter().chain([folder]) {
                 let listing = self.by_voter.entry((folder, (voter.host.clone(), voter.port))).or_default();
                 if listing.len() < MOST_COMPARED
-                    && listing.iter().all(|other| project_of(other) != Some(project))
+                    && listing.iter().all(|other| other.project() != Some(project))
                 {
                     listing.push(node);
                 }
@@ -168,7 +168,7 @@ impl<'m> Projects<'m> {
 
     /// A node of each project that has a voter in common with a file, in the nearest folder above it.
     pub(super) fn sharing_voter(&self, file: &Server) -> Vec<&'m Node> {
-        let voters = quorum::addresses(&file.node).unwrap_or_default();
+        let voters = file.node.quorum_addresses().unwrap_or_default();
         for folder in path::upwards(file.folder()) {
             for voter in &voters {
                 if let Some(nodes) = self.by_voter.get(&(folder, (voter.host.clone(), voter.port))) {
@@ -181,7 +181,7 @@ impl<'m> Projects<'m> {
 
     /// The nodes of the nearest projects that have a voter in common with a file, loopback aside.
     pub(super) fn containers_with_voter_of(&self, file: &Server) -> Vec<&'m Node> {
-        let voters = quorum::addresses(&file.node).unwrap_or_default();
+        let voters = file.node.quorum_addresses().unwrap_or_default();
         let in_folder = |folder| {
             voters.iter().find_map(|voter| self.near_voter.get(&(folder, (voter.host.clone(), voter.port))))
         };
@@ -199,7 +199,7 @@ impl<'m> Projects<'m> {
     }
 
     pub(super) fn project_of(&self, container: &Node) -> Option<&Project<'m>> {
-        self.all.get(&project_of(container)?)
+        self.all.get(&container.project()?)
     }
 
     /// Whether a project with nodes is near the folder of a file, or near one above it.

@@ -5,7 +5,6 @@ use crate::discover::Found;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
 use knowledge::image::samples::{is_sample, is_sample_with_own_data, of_client};
-use model::quorum;
 
 pub(super) const UNUSED: &str = "one of Kafka's samples, which nothing uses";
 
@@ -112,7 +111,7 @@ fn with_own_data(servers: &Servers, sample: &Server) -> Option<Verdict> {
     edited
         .retain(|other| other.runs() && !other.is_compose && !is_sample_with_own_data(&other.node.settings));
     let is_whole =
-        |file: &Server| quorum::list(&file.node).is_some() && missing_voters(&file.node, &edited).is_empty();
+        |file: &Server| file.node.quorum_list().is_some() && missing_voters(&file.node, &edited).is_empty();
     let controller = edited.iter().find(|file| file.node.is_controller() && is_whole(file))?;
 
     // With the same controller, it may be one more broker, and a repeated id would be a fault.

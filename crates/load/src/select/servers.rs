@@ -7,8 +7,8 @@ use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::{likeness, owner, signs, standalone};
 use knowledge::image::variable::without_prefix;
-use model::inferred::Contradiction;
-use model::quorum::{self, Address};
+use model::quorum::Address;
+use model::selection::Contradiction;
 use reading::budget::{Budget, beyond};
 use reading::compose::{self, Service};
 use reading::container::Gap;
@@ -104,7 +104,7 @@ impl Server {
     }
 
     pub(super) fn is_voter(&self, voter: &Address<'_>) -> bool {
-        let mut controllers = self.nodes().filter(|node| quorum::is_meant_as_controller(node));
+        let mut controllers = self.nodes().filter(|node| node.is_meant_as_controller());
         controllers.any(|node| if voter.id.is_some() { node.id() == voter.id } else { is_at(node, voter) })
     }
 }
@@ -117,7 +117,7 @@ pub(super) fn is_at(node: &Node, voter: &Address<'_>) -> bool {
 
 /// The voters of `node` that have no file among `files`.
 pub(super) fn missing_voters<'n>(node: &'n Node, files: &[&Server]) -> Vec<Address<'n>> {
-    let mut voters = quorum::addresses(node).unwrap_or_default();
+    let mut voters = node.quorum_addresses().unwrap_or_default();
     voters.retain(|voter| !files.iter().any(|file| file.is_voter(voter)));
     voters
 }
@@ -146,7 +146,7 @@ impl Servers {
                 continue;
             }
 
-            let first = nodes.iter().position(quorum::is_meant_as_controller).unwrap_or(0);
+            let first = nodes.iter().position(Node::is_meant_as_controller).unwrap_or(0);
             all.push(Server {
                 file: *file,
                 path: path.clone(),

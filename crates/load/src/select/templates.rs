@@ -7,7 +7,6 @@ use super::servers::{Server, Verdict};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
 use knowledge::kafka::placeholder;
-use model::unused_files::is_needed_by;
 use reading::words::is_listed;
 
 /// The words with which a name says that its file does not run.
@@ -37,7 +36,7 @@ fn what_it_is(projects: &Projects<'_>, file: &Server) -> Option<&'static str> {
     if has_placeholders(&file.node) {
         return Some("a template that nothing uses");
     }
-    (is_named_like_example(file, folder) && !is_needed_by(&file.node, &containers))
+    (is_named_like_example(file, folder) && !file.node.is_needed_by(&containers))
         .then_some("an example that nothing uses")
 }
 

@@ -5,8 +5,7 @@ use super::servers::Server;
 use super::{drafts, samples};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::unused_files::is_needed_by;
-use model::{doubts, quorum};
+use model::doubts;
 
 /// A property file that no container reads, and that may not be a further node.
 pub(super) struct Unused<'s, 'm> {
@@ -101,7 +100,7 @@ fn with_voters_of_project<'s, 'm>(projects: &Projects<'m>, unread: &[&'s Server]
 /// Whether the file and a container at another address both claim to be the one voter that they list.
 fn has_id_of_only_voter(projects: &Projects<'_>, project: &Project<'_>, file: &Server) -> bool {
     let Some(container) = projects.with_id_in(project, &file.node) else { return false };
-    let (Some(own), Some(other)) = (quorum::addresses(&file.node), quorum::addresses(container)) else {
+    let (Some(own), Some(other)) = (file.node.quorum_addresses(), container.quorum_addresses()) else {
         return false;
     };
     let ([own], [other]) = (own.as_slice(), other.as_slice()) else { return false };
@@ -132,7 +131,7 @@ fn may_be_for_other_host(project: &Project<'_>, file: &Server) -> bool {
 
 /// The sign of a file whose voters seem to be written for the inside of the project.
 fn sign_of_voters(project: &Project<'_>, file: &Server) -> Option<Sign<'static>> {
-    let voters = quorum::addresses(&file.node)?;
+    let voters = file.node.quorum_addresses()?;
     let has_own_host =
         likeness::hosts(&file.node).next().is_some() && project.called_like(&file.node).is_none();
     let may_be_for_container =
@@ -155,10 +154,10 @@ fn sign_of_voters(project: &Project<'_>, file: &Server) -> Option<Sign<'static>>
 
 /// Whether the project is a whole cluster without the file. Voters at the addresses of machines are meant for nodes outside it.
 fn is_optional(project: &Project<'_>, file: &Server) -> bool {
-    let voters = quorum::addresses(project.first).unwrap_or_default();
+    let voters = project.first.quorum_addresses().unwrap_or_default();
     project.has_all_controllers(project.first)
         && voters.iter().any(|voter| project.has_name(&voter.host))
-        && !is_needed_by(&file.node, &project.nodes)
+        && !file.node.is_needed_by(&project.nodes)
 }
 
 /// The container that is at the same address as the file's node.
@@ -178,8 +177,8 @@ fn same_node<'m>(projects: &Projects<'m>, project: &Project<'m>, file: &Server) 
 
 /// Whether there are as many controllers among the files as one of them lists.
 pub(super) fn have_all_controllers(files: &[&Server]) -> bool {
-    let controllers = files.iter().filter(|file| quorum::is_meant_as_controller(&file.node)).count();
-    files.iter().filter_map(|file| quorum::addresses(&file.node)).any(|voters| voters.len() <= controllers)
+    let controllers = files.iter().filter(|file| file.node.is_meant_as_controller()).count();
+    files.iter().filter_map(|file| file.node.quorum_addresses()).any(|voters| voters.len() <= controllers)
 }
 
 fn signs_of_twins<'s, 'm>(twins: &[Twin<'s, 'm>]) -> Vec<Unused<'s, 'm>> {

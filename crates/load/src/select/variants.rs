@@ -4,7 +4,6 @@
 use super::servers::{Server, Servers, Suspicion, Verdict, is_at, missing_voters};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::quorum;
 use reading::compose;
 
 pub(super) fn decide(servers: &mut Servers) {
@@ -22,7 +21,7 @@ pub(super) fn decide(servers: &mut Servers) {
     servers.decide(|servers, server| {
         let twins = by_id.get(&place(server))?;
         let is_whole_cluster =
-            quorum::list(&server.node).is_some() && missing_voters(&server.node, &[server]).is_empty();
+            server.node.quorum_list().is_some() && missing_voters(&server.node, &[server]).is_empty();
         if is_whole_cluster || !may_be_variant(server) {
             return None;
         }
@@ -107,7 +106,7 @@ fn verdict(servers: &Servers, server: &Server, main: &Server) -> Option<Verdict>
 
 /// Is one of the two the file of a voter that has no other?
 fn is_for_missing_voter(servers: &Servers, server: &Server, main: &Server) -> bool {
-    if !quorum::is_meant_as_controller(&server.node) {
+    if !server.node.is_meant_as_controller() {
         return false;
     }
     let beside = Vec::from_iter(servers.below(server.folder()).filter(|other| other.runs()));
@@ -144,7 +143,7 @@ fn is_variant(servers: &Servers, server: &Server, main: &Server) -> bool {
     if words(server) != words(main) {
         // `server-5-new` is one more machine, however it is tuned.
         let is_renumbered = by_name::number(&server.path) != by_name::number(&main.path);
-        if is_renumbered && likeness::have_own_hosts(node, other) && quorum::spans_hosts(node) {
+        if is_renumbered && likeness::have_own_hosts(node, other) && node.quorum_spans_hosts() {
             return false;
         }
         return !likeness::have_own_places(node, other) || !likeness::have_same_keys(node, other);

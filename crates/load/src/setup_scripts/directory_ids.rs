@@ -3,18 +3,15 @@
 use crate::shared::prelude::*;
 use knowledge::kafka::storage_tool;
 use knowledge::script::Format;
-use model::links::initial::likely_formats;
-use model::scripted::{DrawnDirectories, Scripted};
+use model::scripted::DrawnDirectories;
 
 pub(crate) fn find(sources: &Sources, model: &mut Model) {
     let found = model.nodes.iter().filter_map(|node| Some((node.at, drawn(sources, model, node)?)));
-    for (node, directories) in Vec::from_iter(found) {
-        Scripted::of_mut(model, node).drawn_directories = Some(directories);
-    }
+    model.update_nodes(found.collect(), |node, drawn| node.scripted.drawn_directories = Some(drawn));
 }
 
 fn drawn(sources: &Sources, model: &Model, node: &Node) -> Option<DrawnDirectories> {
-    let [format] = likely_formats(model, node) else { return None };
+    let [format] = node.likely_formats() else { return None };
     let list = format.initial_controllers.as_ref()?;
     let voters = storage_tool::initial_controllers(list.slice()).ok()?;
     let [first, _, ..] = voters.as_slice() else { return None };
@@ -42,7 +39,5 @@ fn runs_on(node: &Node, format: &Format, model: &Model) -> bool {
     let is_in_service =
         model.deployment_of(node.process).is_some_and(|own| !own.platform.starts_one_by_one());
     let is_for_one_file = format.config.as_ref().is_some_and(|file| file.known().is_some());
-    format.host.is_none()
-        && is_for_one_file
-        && (is_in_service || Scripted::of(model, node.at).format.is_some())
+    format.host.is_none() && is_for_one_file && (is_in_service || node.scripted.format.is_some())
 }

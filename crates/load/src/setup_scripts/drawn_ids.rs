@@ -2,7 +2,6 @@
 
 use crate::shared::prelude::*;
 use knowledge::script::{ClusterId, Format};
-use model::machine;
 
 /// A format command, in one round of its loop or one call of its function.
 pub(super) struct Run<'r> {
@@ -42,7 +41,7 @@ pub(super) fn for_each_node(script: &Script, run: &Run<'_>, all: &[Run<'_>]) -> 
 
 /// Does each of them have a machine of its own?
 pub(super) fn are_apart(nodes: &[&Node]) -> bool {
-    nodes.iter().zip(nodes.iter().skip(1)).all(|(one, next)| machine::differs(one, next))
+    nodes.iter().zip(nodes.iter().skip(1)).all(|(one, next)| one.is_on_other_machine_than(next))
 }
 
 fn place_of_id(format: &Format) -> Option<Span> {

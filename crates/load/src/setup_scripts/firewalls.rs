@@ -10,7 +10,6 @@ use crate::shared::firewall::changes::{self, Change, Step};
 use crate::shared::firewall::{reloads, replay, tasks};
 use crate::shared::prelude::*;
 use model::firewall::{Action, Firewall, Manager, Rule};
-use model::scripted::Scripted;
 
 /// What one script does to firewalls.
 struct Changes {
@@ -64,7 +63,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candida
             let machine = machines.entry(node.at).or_default();
             let is_spare = is_aside && !machine.own.is_empty();
 
-            let ports = model::machine::ports(node);
+            let ports = node.listener_ports();
             let is_for_node = |step: Step| is_for_kafka || names_port(&step, &ports);
             if !named.is_empty() && !is_spare && changes.in_part(&part).any(is_for_node) {
                 machine.own.push(part);
@@ -84,7 +83,8 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candida
     let mut replayed = HashMap::default();
     for (at, machine) in machines.into_iter().filter(|(_, machine)| !machine.own.is_empty()) {
         let firewalls = replayed.entry(machine).or_insert_with_key(|machine| machine.firewalls(&by_script));
-        Scripted::of_mut(model, at).firewalls.clone_from(firewalls);
+        let Some(node) = model.nodes.get_mut(at) else { continue };
+        node.scripted.firewalls.clone_from(firewalls);
     }
 }
 

@@ -12,7 +12,7 @@ use super::reach::{self, Reach};
 use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use knowledge::script::Format;
-use model::scripted::{DrawnId, Scripted};
+use model::scripted::DrawnId;
 use model::{Cluster, Clusters};
 use reading::text::Holes as _;
 
@@ -36,15 +36,16 @@ pub(crate) fn share(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clust
     }
 
     for (at, choices) in by_node {
-        let has_no_format = model.node(at).is_some_and(|node| node.formats.is_empty());
-        let scripted = Scripted::of_mut(model, at);
+        let Some(Node { formats, scripted, .. }) = model.nodes.get_mut(at) else { continue };
         if choices.iter().all(|choice| choice.drawn_id.is_some()) {
             scripted.drawn_id = choices
                 .iter()
                 .filter_map(|choice| choice.drawn_id.clone())
                 .min_by_key(|id| id.narrowed_by.is_some());
         }
-        if has_no_format && let [only] = choices.as_slice() {
+        if formats.is_empty()
+            && let [only] = choices.as_slice()
+        {
             scripted.format.clone_from(&only.format);
         }
     }

@@ -1,7 +1,6 @@
 //! The nodes of one setup, with tables that find a script's own nodes without a look at all the others.
 
 use crate::shared::prelude::*;
-use model::machine;
 
 #[derive(Default)]
 pub(super) struct Nearby<'m> {
@@ -48,7 +47,7 @@ pub(super) fn is_named_in(node: &Node, text: &str) -> bool {
 
 /// Its address, and the numbered parts of its name.
 fn names(node: &Node) -> impl Iterator<Item = &str> {
-    let address = machine::address(node);
+    let address = node.machine_address();
     let short = address.filter(|host| !address::is_ip(host)).and_then(|host| host.split('.').next());
     let parts = node.name.split('/').chain(short);
     parts.filter(|part| part.ends_with(|c: char| c.is_ascii_digit())).chain(address)

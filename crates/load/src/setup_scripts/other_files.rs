@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::reach::{self, Reach};
 use crate::shared::prelude::*;
-use model::{OtherFile, ScriptFile, machine};
+use model::{OtherFile, ScriptFile};
 use reading::text::Holes as _;
 
 const ZOOKEEPER_SAMPLE: &str = "config/server.properties";
@@ -99,7 +99,7 @@ fn is_file_of(sources: &Sources, written: &str, node: &Node) -> bool {
 
 /// Kafka's samples name no machine, and keep their data in `/tmp`.
 fn looks_like_sample(node: &Node) -> bool {
-    machine::address(node).is_none()
+    node.machine_address().is_none()
         && node.settings.log_dirs().is_none_or(|dirs| dirs.value.as_str().starts_with("/tmp/"))
 }
 

@@ -4,12 +4,11 @@ use std::borrow::Cow;
 
 use super::prelude::*;
 use knowledge::kafka::placeholder;
-use model::quorum;
 use reading::text::HOLE;
 
 /// What leads a node to the others: its controllers, or ZooKeeper.
 pub(crate) fn coordinator(node: &Node) -> Option<&str> {
-    quorum::list(node).map(|list| list.as_str().trim()).or_else(|| zookeeper(node))
+    node.quorum_list().map(|list| list.as_str().trim()).or_else(|| zookeeper(node))
 }
 
 pub(crate) fn zookeeper(node: &Node) -> Option<&str> {
@@ -21,7 +20,7 @@ pub(crate) fn share_quorum(a: &Node, b: &Node) -> bool {
     if coordinator(a) == coordinator(b) || zookeeper(a).is_some_and(|own| zookeeper(b) == Some(own)) {
         return true;
     }
-    let Some((ours, theirs)) = quorum::addresses(a).zip(quorum::addresses(b)) else { return false };
+    let Some((ours, theirs)) = a.quorum_addresses().zip(b.quorum_addresses()) else { return false };
     if ours.iter().any(|entry| theirs.binary_search(entry).is_ok()) {
         return true;
     }
@@ -81,7 +80,7 @@ pub(crate) fn have_own_places(a: &Node, b: &Node) -> bool {
 /// The voters or bootstrap servers of a node that mean the same machine in every file, by host and port.
 pub(crate) fn named_voters(node: &Node) -> Vec<Address<'_>> {
     let mut named = Vec::new();
-    for voter in quorum::addresses(node).unwrap_or_default() {
+    for voter in node.quorum_addresses().unwrap_or_default() {
         if names_one_machine(&voter.host) {
             named.push((voter.host, voter.port));
         }
@@ -108,7 +107,7 @@ pub(crate) fn may_be_two_voters(a: &Node, b: &Node) -> bool {
     let extends = |long: &str, short: &str| {
         long.split(['-', '_', '.']).any(|word| word == short) || long.starts_with(&format!("{short}-"))
     };
-    quorum::is_meant_as_controller(a)
+    a.is_meant_as_controller()
         && a.roles() == b.roles()
         && !have_same_host(a, b)
         && !extends(ours, theirs)

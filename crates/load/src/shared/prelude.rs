@@ -5,10 +5,7 @@ pub(crate) use knowledge::kafka::address;
 pub(crate) use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 pub(crate) use knowledge::kafka::version::VersionSet;
 pub(crate) use knowledge::script::{self, Command, Script};
-pub(crate) use model::inferred::Inferred;
-pub(crate) use model::{
-    Client, Deployment, Model, Neighbour, Node, NodeRef, Process, ProcessRef, gap, image_facts,
-};
+pub(crate) use model::{Client, Deployment, Model, Neighbour, Node, NodeRef, Process, ProcessRef, gap};
 pub(crate) use reading::by_name;
 pub(crate) use reading::container::{Mount, MountSource, Variable};
 pub(crate) use reading::hash::{HashMap, HashSet};

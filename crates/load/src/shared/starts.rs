@@ -2,7 +2,6 @@
 
 use super::prelude::*;
 use knowledge::script::ServerStart;
-use model::forget_answers;
 
 /// Applies the overrides with which a node is started. If they differ between commands, the value is unknown.
 pub(crate) fn change(node: &mut Node, starts: &[&ServerStart]) {
@@ -16,7 +15,7 @@ pub(crate) fn change(node: &mut Node, starts: &[&ServerStart]) {
         }
         node.starts.push((*start).clone());
     }
-    forget_answers(node);
+    node.forget_answers();
 }
 
 /// Does a unit or a script get variables from another file?

@@ -61,7 +61,7 @@ impl Clues {
             client.bootstrap.iter().for_each(|(_, servers)| clues.add_brokers(servers.slice(), true));
         }
 
-        let mut codecs = model::producer_settings(client).filter_map(|own| own.get("compression.type"));
+        let mut codecs = client.producer_settings().filter_map(|own| own.get("compression.type"));
         clues.compresses = codecs.any(|codec| names_codec(&bare(codec.value.as_str())));
         clues
     }

@@ -7,7 +7,6 @@ use super::outline::Outline;
 use crate::shared::code_search;
 use crate::shared::limit_names::has_limit;
 use crate::shared::prelude::*;
-use model::misplaced_limit::producer_variable;
 use model::size_limits::DefaultProducer;
 
 /// What creates a producer, or uses that of Spring.
@@ -21,7 +20,7 @@ const MERGING: [&str; 8] =
 pub(super) fn open(reader: &mut Reader<'_>, model: &Model) -> Vec<FileId> {
     let has_producer_limit = |node: &Node| {
         node.settings.iter().any(|setting| setting.key().ends_with(KEY))
-            || producer_variable(model, node).is_some()
+            || model.misplaced_producer_variable(node).is_some()
     };
     if !model.nodes.iter().any(has_producer_limit) {
         return Vec::new();

@@ -9,9 +9,7 @@ use super::owner::{IGNORED_IN_CONNECTOR, Owner};
 use crate::shared::limit_names::{Name, has_limit};
 use crate::shared::prelude::*;
 use knowledge::neighbour::connect;
-use model::finished::Finished;
-use model::misplaced_limit::producer_variable;
-use model::{ClusterRef, Clusters, is_finished};
+use model::{ClusterRef, Clusters};
 
 type Line = (FileId, usize);
 
@@ -145,11 +143,11 @@ impl<'m> Known<'m> {
     /// Is it the limit of a server, where the saved files of the nodes show what became of it?
     fn is_saved(&self, place: Span, name: &Name) -> bool {
         let file = self.sources.name(self.sources.origin(place).file);
-        !Finished::of(self.model).nodes.is_empty()
-            && name.stem == "messagemaxbytes"
+        name.stem == "messagemaxbytes"
             && !by_name::is_program(file)
             && !self.is_of_client(place.file)
-            && self.model.nodes_near(file).all(|node| is_finished(self.model, node))
+            && self.model.nodes.iter().any(|node| node.is_finished)
+            && self.model.nodes_near(file).all(|node| node.is_finished)
     }
 
     pub(super) fn is_of_client(&self, file: FileId) -> bool {
@@ -206,7 +204,7 @@ impl<'m> Known<'m> {
     pub(super) fn settings(&self) -> Vec<(Mention, &Member<'m>)> {
         let mut found = Vec::new();
         for member in &self.members {
-            for setting in model::producer_settings(member.client).filter_map(|settings| settings.get(KEY)) {
+            for setting in member.client.producer_settings().filter_map(|settings| settings.get(KEY)) {
                 found.extend(of_setting(setting, member.client).map(|mention| (mention, member)));
             }
         }
@@ -233,8 +231,9 @@ fn of_setting(setting: &Setting, client: &Client) -> Option<Mention> {
 
 /// Limits that never reach the producer that they are meant for. KL401 and KL876 report most of them.
 fn ignored_keys(model: &Model) -> Vec<&Text> {
-    let mut keys =
-        Vec::from_iter(model.nodes.iter().filter_map(|node| Some(&producer_variable(model, node)?.name)));
+    let mut keys = Vec::from_iter(
+        model.nodes.iter().filter_map(|node| Some(&model.misplaced_producer_variable(node)?.name)),
+    );
 
     for worker in model.neighbours.iter().filter(|neighbour| connect::is_worker(neighbour.program)) {
         let own = [KEY, "message.max.bytes", "producer.message.max.bytes"].map(|key| worker.get(key));
@@ -275,7 +274,7 @@ fn places_in_clusters(model: &Model, clusters: &Clusters) -> Vec<Span> {
     for (key, value) in topics.filter_map(|at| model.topics.get(*at)).flat_map(|topic| &topic.configs) {
         places.extend(written(key, value));
     }
-    let files = Inferred::of(model).topic_files.values().flatten();
+    let files = model.topic_files.values().flatten();
     places.extend(files.filter_map(|topic| topic.limit.as_ref()).map(Text::span));
     places.extend(model.dynamic_settings().iter().map(|stored| stored.key.span()));
     places

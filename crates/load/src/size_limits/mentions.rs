@@ -17,7 +17,7 @@ use knowledge::neighbour::variables::bare;
 
 /// The names of limits in each file that has any, in the order of the paths.
 pub(super) fn names_by_file(reader: &Reader<'_>, model: &Model) -> Vec<(FileId, Vec<Name>)> {
-    let set_aside: HashSet<FileId> = Inferred::of(model).set_aside.iter().map(|one| one.place.file).collect();
+    let set_aside: HashSet<FileId> = model.selection.set_aside.iter().map(|one| one.place.file).collect();
     let mut found = Vec::new();
     for file in reader.sources.ids().filter(|file| !set_aside.contains(file)) {
         let (path, names) = (reader.sources.name(file), limit_names::all(reader.sources.file(file).bytes()));

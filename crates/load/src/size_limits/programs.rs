@@ -285,7 +285,7 @@ pub(super) fn has_codec(process: &Process) -> bool {
 
 /// The profile of a client that has another limit than this one.
 fn replacing_profile(client: &Client, mention: &Mention) -> Option<String> {
-    let own = model::producer_settings(client).find_map(|settings| settings.get(KEY))?;
+    let own = client.producer_settings().find_map(|settings| settings.get(KEY))?;
     let place = mention.size.as_ref().map_or(mention.place, |size| size.written.span());
     client.profile.clone().filter(|_| !own.value.span().contains(place))
 }

@@ -28,8 +28,6 @@ use model::{ClusterRef, Clusters, LooseLimit};
 struct Found {
     limits: SizeLimits,
     doubts: Vec<(Doubt, Span)>,
-    /// For the released `Model::loose_limits`.
-    sent: Vec<LooseLimit>,
 }
 
 /// What was read before the search, which opens no more files.
@@ -53,11 +51,9 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Cluster
     let senders = Senders::open(reader);
     let found = find(reader, model, clusters, &Opened { with_producer, senders, builds, applications });
 
-    model.loose_limits = found.sent;
-    let inferred = Inferred::of_mut(model);
-    inferred.size_limits = found.limits;
+    model.size_limits = found.limits;
     for (doubt, place) in found.doubts {
-        inferred.doubts.add(doubt, [doubts::Target::Text(place)]);
+        model.doubts.add(doubt, [doubts::Target::Text(place)]);
     }
 }
 
@@ -65,7 +61,7 @@ fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters, opened: &Opened
     let with_producer = &opened.with_producer;
     let named = mentions::names_by_file(reader, model);
     let has_setting =
-        || model.clients.iter().flat_map(model::producer_settings).any(|own| own.get(KEY).is_some());
+        || model.clients.iter().flat_map(Client::producer_settings).any(|own| own.get(KEY).is_some());
     if named.is_empty() && !has_setting() {
         return Found::default();
     }
@@ -252,7 +248,6 @@ impl<'m> Sorter<'m> {
             return;
         }
 
-        self.found.sent.push(loose(mention));
         let (Some(size), Some(targets)) = (&mention.size, &targets) else {
             let nearby = NearbyLimits {
                 most_sent: Some(loose(mention)),
@@ -446,7 +441,6 @@ impl<'m> Sorter<'m> {
         let mut nearby = NearbyLimits::default();
         if mention.owner == Owner::Unclear {
             nearby.most_sent = limit;
-            self.found.sent.extend(limit);
         }
         if mention.owner == Owner::Cluster
             || (mention.name.is_shared() && !self.known.is_of_client(mention.place.file))

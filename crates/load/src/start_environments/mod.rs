@@ -9,7 +9,6 @@ use crate::shared::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::resolved::sourced::SourcedFiles;
 use collector::Collector;
-use model::stage::Stages;
 use model::start_environment::StartEnvironment;
 use model::{DeploymentRef, Platform};
 use reading::compose::{Basis, Start};
@@ -34,17 +33,14 @@ pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
     }
     let (routes, files) = (Routes::new(&reader.calls), SourcedFiles::new(reader.files, &reader.sources));
 
-    let mut all = HashMap::default();
     for at in started {
         let Some(deployment) = model.deployments.get(at) else { continue };
         let uses = Uses::find(&reader.sources, deployment);
-        all.insert(
-            at,
-            Project { reader, files: &files, model, routes: &routes, deployment, uses }
-                .environments(original(model, at)),
-        );
+        let project = Project { reader, files: &files, model, routes: &routes, deployment, uses };
+        let environments = project.environments(original(model, at));
+        let Some(deployment) = model.deployments.get_mut(at) else { continue };
+        deployment.start_environments = environments;
     }
-    StartEnvironment::record(model, all);
 }
 
 fn may_have_variables(reader: &Reader<'_>, model: &Model, at: DeploymentRef) -> bool {
@@ -60,17 +56,17 @@ fn may_have_variables(reader: &Reader<'_>, model: &Model, at: DeploymentRef) -> 
 
 /// The project whose starts count. A host that lacks a stage is read once more for it, and that copy has none.
 fn original(model: &Model, at: DeploymentRef) -> DeploymentRef {
-    let stage = Stages::of(model).all.get(&at).filter(|_| starts(model, at).is_empty());
+    let stage = model.compose.stages.all.get(&at).filter(|_| starts(model, at).is_empty());
     stage.map_or(at, |stage| stage.first)
 }
 
 fn starts(model: &Model, at: DeploymentRef) -> &[Start] {
-    Stages::of(model).starts.get(&at).map_or(&[], |starts| &starts.all)
+    model.compose.stages.starts.get(&at).map_or(&[], |starts| &starts.all)
 }
 
 /// The word `up` of each parsed command that starts the project.
 fn commands(model: &Model, at: DeploymentRef) -> Vec<Span> {
-    let of_launch = Inferred::of(model).launches.get(&at).into_iter().flat_map(|launch| &launch.own_commands);
+    let of_launch = model.compose.launches.get(&at).into_iter().flat_map(|launch| &launch.own_commands);
     let of_starts = starts(model, at).iter().filter(|start| start.basis != Basis::Mentioned);
     distinct(of_starts.filter_map(|start| start.place).chain(of_launch.copied()))
 }
@@ -98,7 +94,7 @@ impl Project<'_, '_> {
     /// Did the earlier revision have the project, but no command for it? Then its cluster may run with other variables.
     fn has_first_command(&self, at: DeploymentRef) -> bool {
         let (Some(earlier), Some(was)) =
-            (self.reader.options.earlier, Stages::of(self.model).earlier.get(&at))
+            (self.reader.options.earlier, self.model.compose.stages.earlier.get(&at))
         else {
             return false;
         };

@@ -25,8 +25,7 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &Model) {
 
 /// Adds those of all other files, once the last one is read.
 pub(crate) fn add_rest(reader: &mut Reader<'_>, model: &mut Model) {
-    let inferred = Inferred::of_mut(model);
-    let producers = inferred.size_limits.producers.values().flatten();
+    let producers = model.size_limits.producers.values().flatten();
     let with_limit = HashSet::from_iter(producers.map(|producer| producer.value.file()));
 
     for file in reader.sources.ids() {
@@ -40,7 +39,7 @@ pub(crate) fn add_rest(reader: &mut Reader<'_>, model: &mut Model) {
         if with_limit.contains(&file) && by_name::is_program(source.name()) {
             reader.log.comments.extend(comments);
         } else {
-            inferred.other_comments.extend(comments);
+            model.other_comments.extend(comments);
         }
     }
 }

@@ -1,6 +1,5 @@
 //! Which listener answers at a port of a node. Clients, voters, tools and probes all end here.
 
-use crate::port_variables::{to_broker, to_controller};
 use crate::{Model, Node, Through};
 use knowledge::kafka::address::{is_loopback, is_wildcard};
 use knowledge::kafka::listener::Listener;
@@ -89,8 +88,8 @@ impl Wanted {
     /// What answers at a port of the node's host, seen from outside.
     pub fn on_host_port<'m>(self, model: &Model, node: &'m Node, port: u16) -> Route<'m> {
         let through = match self {
-            Wanted::Broker => to_broker(model, node, port),
-            Wanted::Controller => to_controller(model, node, port),
+            Wanted::Broker => model.through_to_broker(node, port),
+            Wanted::Controller => model.through_to_controller(node, port),
         };
         match through {
             Through::Direct => self.on_port(node, port),

@@ -1,7 +1,7 @@
 //! Who is meant to use the address that a broker advertises for a listener.
 
 use super::{Connection, Place};
-use crate::{AdvertisedListener, Cluster, Model, Networking, Node, Resolved, is_between_brokers};
+use crate::{AdvertisedListener, Cluster, Model, Networking, Node, Resolved};
 use knowledge::kafka::address;
 use reading::hash::HashMap;
 
@@ -35,7 +35,7 @@ pub fn by_listener<'m>(model: &'m Model, cluster: &'m Cluster) -> HashMap<&'m st
             let name = advertised.listener.name;
             let has_callers = known.get(name) == Some(&Audience::Containers);
             widen(&mut all, name, of_address(model, broker, &advertised, has_callers));
-            if is_between_brokers(broker, name) {
+            if broker.is_between_brokers(name) {
                 widen(&mut all, name, peers);
             }
         }
@@ -93,7 +93,7 @@ fn of_address(
         other.listener.host().is_some_and(|host| !is_for_containers(model, broker, host))
             && may_be_published(model, broker, other)
     };
-    let is_spare = is_between_brokers(broker, advertised.listener.name)
+    let is_spare = broker.is_between_brokers(advertised.listener.name)
         && broker.advertised_listeners().iter().any(serves_outside);
     if has_callers || is_spare { Audience::Containers } else { Audience::Outside }
 }

@@ -24,8 +24,8 @@ use reading::text::{Slice, Text};
 
 pub use answer::{Answer, Route, Wanted, on_port};
 pub use onward::Onward;
-pub use peers::{answer_to_probe, is_missing_copy};
-pub use ways_in::{WayIn, default_host, way_in};
+pub use peers::answer_to_probe;
+pub use ways_in::WayIn;
 
 /// Where a program runs, which decides what names and ports mean to it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

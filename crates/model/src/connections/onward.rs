@@ -1,7 +1,6 @@
 //! Where a program ends up that goes on to an advertised address.
 
 use super::Place;
-use crate::port_variables::to_broker;
 use crate::{Model, Node, ProcessRef, Resolved, Stack, Through};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
@@ -30,7 +29,7 @@ pub(super) fn follow(model: &Model, from: Place, node: &Node, advertised: &Liste
     }
     match from {
         Place::Container(at) => from_container(model, at, node, host, port),
-        Place::Host if address::is_loopback(host) => match to_broker(model, node, port) {
+        Place::Host if address::is_loopback(host) => match model.through_to_broker(node, port) {
             Through::To(_, target) => on_port(node, target),
             _ => Onward::There,
         },

@@ -22,11 +22,13 @@ pub fn answer_to_probe<'m>(
     }
 }
 
-/// Is `host` a copy of the node's own workload, with a number that none of them has? Then nobody answers.
-pub fn is_missing_copy(model: &Model, node: &Node, host: &str) -> bool {
-    let Some(set) = model.pod(node).and_then(|pod| pod.set.as_ref()) else { return false };
-    let (Some(ordinal), Some(count)) = (set.ordinal_in(host), model.replicas(node)) else { return false };
+impl Model {
+    /// Is `host` a copy of the node's own workload, with a number that none of them has? Then nobody answers.
+    pub fn is_missing_copy(&self, node: &Node, host: &str) -> bool {
+        let Some(set) = self.pod(node).and_then(|pod| pod.set.as_ref()) else { return false };
+        let (Some(ordinal), Some(count)) = (set.ordinal_in(host), self.replicas(node)) else { return false };
 
-    let exists = ordinal.checked_sub(set.first).is_some_and(|place| place < count);
-    count > 0 && !exists && !model.is_in_doubt(node, Aspect::Count, None)
+        let exists = ordinal.checked_sub(set.first).is_some_and(|place| place < count);
+        count > 0 && !exists && !self.is_in_doubt(node, Aspect::Count, None)
+    }
 }

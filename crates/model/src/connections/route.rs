@@ -3,7 +3,6 @@
 use super::Place;
 use super::answer::{Route, Wanted, on_port};
 use super::onward::is_name_of_container;
-use crate::port_variables::to_broker;
 use crate::{Client, Cluster, Model, Networking, Node, ProcessRef, Resolved, Stack, Through};
 use knowledge::kafka::voter::Server;
 use knowledge::kafka::{address, hosted, placeholder};
@@ -172,7 +171,7 @@ impl<'m> Search<'m> {
         let is_inner = |node: &Node, at: ProcessRef| {
             !host.contains('.') && !model.on_shared_network(node)
                 || model.process_at(at.deployment, host) == Some(at)
-                    && matches!(to_broker(model, node, self.port), Through::No)
+                    && matches!(model.through_to_broker(node, self.port), Through::No)
         };
         let is_it = |node: &&Node| {
             node.process.is_some_and(|at| {
@@ -192,7 +191,7 @@ impl<'m> Search<'m> {
             (model.is_on_host(from) && model.process(from)?.instance.extra_hosts.is_empty())
                 .then(|| model.process_at(from.deployment, host))??,
         )?;
-        matches!(to_broker(model, node, self.port), Through::No).then_some(node)
+        matches!(model.through_to_broker(node, self.port), Through::No).then_some(node)
     }
 
     /// An IP address in a file of its own that no node names: probably the host of the only broker that publishes the port.

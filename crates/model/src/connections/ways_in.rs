@@ -13,24 +13,29 @@ pub struct WayIn<'m> {
     pub port: String,
 }
 
-/// The first way from outside to `port` of the node's container.
-pub fn way_in<'m>(model: &'m Model, node: &Node, port: u16) -> Option<WayIn<'m>> {
-    let published = &model.process_of(node)?.instance.ports;
-    if let Some(entry) = published.iter().find(|entry| entry.protocol == "tcp" && entry.target.covers(port)) {
-        let outside = entry.published.map_or(port, |range| range.start);
-        return Some(WayIn { place: &entry.text, host: Some("localhost"), port: outside.to_string() });
+impl Model {
+    /// The first way from outside to `port` of the node's container.
+    pub fn way_in(&self, node: &Node, port: u16) -> Option<WayIn<'_>> {
+        let published = &self.process_of(node)?.instance.ports;
+        if let Some(entry) =
+            published.iter().find(|entry| entry.protocol == "tcp" && entry.target.covers(port))
+        {
+            let outside = entry.published.map_or(port, |range| range.start);
+            return Some(WayIn { place: &entry.text, host: Some("localhost"), port: outside.to_string() });
+        }
+
+        let mut entries = self.pod(node)?.service_ports();
+        let (_, entry) =
+            entries.find(|(service, entry)| service.is_public && entry.number() == Some(port))?;
+        let outside = entry.node_port.as_ref().map_or_else(|| entry.port.to_string(), Text::to_string);
+        Some(WayIn { place: &entry.target, host: None, port: outside })
     }
 
-    let mut entries = model.pod(node)?.service_ports();
-    let (_, entry) = entries.find(|(service, entry)| service.is_public && entry.number() == Some(port))?;
-    let outside = entry.node_port.as_ref().map_or_else(|| entry.port.to_string(), Text::to_string);
-    Some(WayIn { place: &entry.target, host: None, port: outside })
-}
-
-/// The host name that the node has without any alias. A pod has none: only Services give it names.
-pub fn default_host<'m>(model: &'m Model, node: &Node) -> Option<&'m Text> {
-    if model.is_pod(node) {
-        return None;
+    /// The host name that the node has without any alias. A pod has none: only Services give it names.
+    pub fn default_host(&self, node: &Node) -> Option<&Text> {
+        if self.is_pod(node) {
+            return None;
+        }
+        Some(&self.process_of(node)?.name)
     }
-    Some(&model.process_of(node)?.name)
 }

@@ -3,12 +3,9 @@
 use std::net::Ipv4Addr;
 
 use super::rules::{Addresses, Firewall, Rule};
-use crate::inferred::Inferred;
+use crate::Model;
 use crate::node::Node;
-use crate::scripted::Scripted;
-use crate::spread::is_on_unlisted_hosts;
 use crate::stack::Stack;
-use crate::{Model, machine};
 
 /// A rule that keeps one node from a port of another, or may do so.
 #[derive(Debug, Clone, Copy)]
@@ -29,50 +26,53 @@ impl Wall<'_> {
     }
 }
 
-/// What stands in the way when `from` connects to `port` on the machine of `to`.
-pub fn between<'m>(model: &'m Model, from: &Node, to: &'m Node, port: u16) -> Option<Wall<'m>> {
-    let (at_start, at_end) = (around(model, from), around(model, to));
-    if at_start.is_empty() && at_end.is_empty() || !is_remote(to, from) && !is_on_unlisted_hosts(model, to) {
-        return None;
+impl Model {
+    /// What stands in the way when `from` connects to `port` on the machine of `to`.
+    pub fn firewall_between<'m>(&'m self, from: &'m Node, to: &'m Node, port: u16) -> Option<Wall<'m>> {
+        let (at_start, at_end) = (self.firewalls_of(from), self.firewalls_of(to));
+        if at_start.is_empty() && at_end.is_empty() || !is_remote(to, from) && !self.is_on_unlisted_hosts(to)
+        {
+            return None;
+        }
+
+        let target = address(to, None);
+        let connection = Connection { caller: address(from, target.known()), target, port };
+        let incoming = at_end.iter().filter_map(|firewall| connection.wall(firewall, &firewall.incoming));
+        let outgoing = at_start.iter().filter_map(|firewall| connection.wall(firewall, &firewall.outgoing));
+
+        // KL240 is about the machine of the controller, so that of the caller only raises a doubt.
+        let doubts = outgoing.map(|wall| Wall { is_certain: false, ..wall });
+        let mut wall = incoming.chain(doubts).min_by_key(|wall| !wall.is_certain)?;
+        // If nothing here opens a port for Kafka, the missing inventory probably does.
+        wall.is_certain &= !self.is_on_unlisted_hosts(to) || opens_a_port(wall.firewall, to);
+        Some(wall)
     }
 
-    let target = address(to, None);
-    let connection = Connection { caller: address(from, target.known()), target, port };
-    let incoming = at_end.iter().filter_map(|firewall| connection.wall(firewall, &firewall.incoming));
-    let outgoing = at_start.iter().filter_map(|firewall| connection.wall(firewall, &firewall.outgoing));
-
-    // KL240 is about the machine of the controller, so that of the caller only raises a doubt.
-    let doubts = outgoing.map(|wall| Wall { is_certain: false, ..wall });
-    let mut wall = incoming.chain(doubts).min_by_key(|wall| !wall.is_certain)?;
-    // If nothing here opens a port for Kafka, the missing inventory probably does.
-    wall.is_certain &= !is_on_unlisted_hosts(model, to) || opens_a_port(wall.firewall, to);
-    Some(wall)
+    /// The firewalls that connections between this node and other machines must pass.
+    pub fn firewalls_of<'m>(&'m self, node: &'m Node) -> &'m [Firewall] {
+        // Docker's rules for a published port come before those of the firewall.
+        if matches!(node.stack, Stack::Container | Stack::Unknown) {
+            return &[];
+        }
+        match (node.scripted.firewalls.as_deref().unwrap_or_default(), &node.host) {
+            ([], Some(host)) => {
+                self.hosts.firewalls.get(&host.machine).map(Vec::as_slice).unwrap_or_default()
+            }
+            (of_scripts, _) => of_scripts,
+        }
+    }
 }
 
 /// Does it open Kafka's usual port, or one of the node's?
 fn opens_a_port(firewall: &Firewall, node: &Node) -> bool {
-    let mut ports = machine::ports(node).into_iter().chain([9092]);
+    let mut ports = node.listener_ports().into_iter().chain([9092]);
     ports.any(|port| firewall.incoming.iter().any(|rule| rule.allows() && rule.ports.contains(&port)))
-}
-
-/// The firewalls that connections between this node and other machines must pass.
-pub fn around<'m>(model: &'m Model, node: &Node) -> &'m [Firewall] {
-    // Docker's rules for a published port come before those of the firewall.
-    if matches!(node.stack, Stack::Container | Stack::Unknown) {
-        return &[];
-    }
-    match (Scripted::of(model, node.at).firewalls.as_deref().unwrap_or_default(), &node.host) {
-        ([], Some(host)) => {
-            Inferred::of(model).firewalls.get(&host.machine).map(Vec::as_slice).unwrap_or_default()
-        }
-        (of_scripts, _) => of_scripts,
-    }
 }
 
 fn is_remote(node: &Node, peer: &Node) -> bool {
     match (&node.host, &peer.host) {
         (Some(own), Some(other)) => own.machine != other.machine,
-        (None, None) => machine::differs(node, peer) || node.is_for_each_voter(),
+        (None, None) => node.is_on_other_machine_than(peer) || node.is_for_each_voter(),
         _ => false,
     }
 }

@@ -1,5 +1,6 @@
 //! What rendering has found out about the charts themselves.
 
+use reading::hash::HashMap;
 use reading::text::Text;
 
 /// For all charts of a run.
@@ -9,6 +10,8 @@ pub struct ChartNotes {
     pub left_out: Vec<Text>,
     /// The typos in their values.
     pub misspelt: Vec<MisspeltValue>,
+    /// The Helm release name with which a chart was rendered if the files give none, by the folder of its deployment.
+    pub guessed_releases: HashMap<String, String>,
 }
 
 /// A key that no template reads, although one reads a key very like it.

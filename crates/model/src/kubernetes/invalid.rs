@@ -22,7 +22,6 @@ pub struct InvalidObject {
     /// Where another object of its kind has the same name.
     pub namesake: Option<Span>,
     /// It makes nodes, one of them uses it, or it is for their operator.
-    #[doc(hidden)]
     pub is_for_nodes: bool,
 }
 

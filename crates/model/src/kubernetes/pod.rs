@@ -159,7 +159,6 @@ pub struct PodCommand {
     /// The commands in them.
     pub script: Script,
     /// The same without those that only show a message.
-    #[doc(hidden)]
     pub actions: Script,
     /// Where volumes are mounted, and whether each is a ConfigMap or a Secret.
     pub mounts: Vec<(Text, bool)>,

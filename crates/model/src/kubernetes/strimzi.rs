@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::fixed::{ObjectName, PoolStorage};
+use crate::strimzi_details::StrimziDetails;
 use crate::table::NodeRef;
 use knowledge::kafka::version::VersionSet;
 use knowledge::kubernetes::is_dropped;
@@ -42,6 +43,8 @@ pub struct StrimziCluster {
     pub pools: Vec<Arc<Pool>>,
     /// They belong to no other cluster, and no other pool has one of their names.
     pub owns_pools: bool,
+    /// The settings for individual brokers and volumes.
+    pub details: StrimziDetails,
     /// The version of Strimzi's API that it is written for.
     pub api: Option<Text>,
     /// `spec.kafka.version`.

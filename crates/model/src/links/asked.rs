@@ -1,7 +1,6 @@
 //! The addresses at which nodes look for each other.
 
 use crate::Node;
-use crate::quorum::has_static_voters;
 use knowledge::kafka::address::HostPort;
 use knowledge::kafka::list;
 use knowledge::kafka::listener::Listener;
@@ -65,7 +64,7 @@ pub fn all(node: &Node) -> Option<Vec<Asked<'_>>> {
 pub fn readable(node: &Node) -> Vec<Asked<'_>> {
     let mut found = Vec::new();
     if let Some((setting, voters)) = node.voters()
-        && has_static_voters(node) != Some(false)
+        && node.has_static_voters() != Some(false)
     {
         for voter in voters.iter() {
             let (entry, id, address) = (voter.entry, voter.id, voter.address);

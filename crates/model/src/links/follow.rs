@@ -4,7 +4,6 @@ use super::members::Members;
 use super::trip::Trip;
 use super::{Asked, Barrier, Gap, Link, Peers, Source, Way, asked, initial};
 use crate::connections::{Route, Wanted};
-use crate::quorum::{self, is_meant_as_controller, may_be_controller};
 use crate::{Cluster, Model, Node, Resolved, Stack};
 use knowledge::kafka::address;
 use reading::hash::HashMap;
@@ -28,7 +27,7 @@ impl<'m> Links<'m> {
         let members = Members::of(model, cluster);
         Links {
             listed: listed(&members, asked::readable),
-            initial: listed(&members, |node| initial::entries(model, node).unwrap_or_default()),
+            initial: listed(&members, |node| initial::entries(node).unwrap_or_default()),
             to_controllers: to_controllers(&members),
             to_brokers: to_brokers(&members),
         }
@@ -57,7 +56,7 @@ fn listed<'m>(members: &Members<'m>, entries: impl Fn(&'m Node) -> Vec<Asked<'m>
     let mut links = Vec::new();
     let mut searches = Searches::default();
 
-    for &from in members.nodes.iter().filter(|node| quorum::needs_controllers(node)) {
+    for &from in members.nodes.iter().filter(|node| node.needs_controllers()) {
         let list = entries(from);
         for asked in &list {
             let entry = Entry { members, from, asked, list: &list };
@@ -72,12 +71,12 @@ fn listed<'m>(members: &Members<'m>, entries: impl Fn(&'m Node) -> Vec<Asked<'m>
 fn to_controllers<'m>(members: &Members<'m>) -> Vec<Link<'m>> {
     let mut unlisted = members.controllers.clone();
     unlisted.retain(|node| !is_listed(members, node));
-    unlisted.retain(|node| is_meant_as_controller(node) && quorum::list(node).is_some());
+    unlisted.retain(|node| node.is_meant_as_controller() && node.quorum_list().is_some());
     if unlisted.is_empty() {
         return Vec::new();
     }
 
-    let peers = Peers::new(members.model, members.cluster, quorum::needs_controllers);
+    let peers = Peers::new(members.model, members.cluster, Node::needs_controllers);
     unlisted
         .into_iter()
         .filter_map(|to| Some(from_peer(members, &peers, to, controller_address(to)?)))
@@ -111,7 +110,7 @@ fn to_brokers<'m>(members: &Members<'m>) -> Vec<Link<'m>> {
 
 fn broker_address(node: &Node) -> Option<Asked<'_>> {
     let mut all = node.advertised_listeners().into_iter();
-    let advertised = all.find(|one| crate::is_between_brokers(node, one.listener.name))?;
+    let advertised = all.find(|one| node.is_between_brokers(one.listener.name))?;
     Some(Asked::advertised(Source::Broker, advertised.setting, advertised.listener))
 }
 
@@ -206,7 +205,7 @@ impl<'m> Entry<'_, 'm> {
         let found = self.best(nodes)?;
         let is_meant = match self.way(found) {
             Way::Reaches(..) | Way::Blocked(Barrier::WrongPort { listener: Some(_), .. }) => true,
-            _ => may_be_controller(found) && (!self.is_on_shared_machine() || !self.has_other_entry(found)),
+            _ => found.may_be_controller() && (!self.is_on_shared_machine() || !self.has_other_entry(found)),
         };
         is_meant.then_some(found)
     }
@@ -238,7 +237,7 @@ impl<'m> Entry<'_, 'm> {
         }
         let best = missed
             .into_iter()
-            .min_by_key(|(node, rank)| (*rank, !may_be_controller(node), self.has_other_entry(node)));
+            .min_by_key(|(node, rank)| (*rank, !node.may_be_controller(), self.has_other_entry(node)));
         best.map(|(node, _)| node)
     }
 

@@ -1,28 +1,28 @@
 //! The links along which the first voters of a dynamic quorum ask each other for their votes.
 
 use super::{Asked, Source};
-use crate::quorum::has_static_voters;
-use crate::scripted::Scripted;
-use crate::{Model, Node};
+use crate::Node;
 use knowledge::kafka::{address, storage_tool};
 use knowledge::script::Format;
 use reading::text::Text;
 
-/// The commands that format the node, or the one that is assumed to.
-pub fn likely_formats<'m>(model: &'m Model, node: &'m Node) -> &'m [Format] {
-    Scripted::of(model, node.at).format.as_ref().map_or(&node.formats, std::slice::from_ref)
+impl Node {
+    /// The commands that format the node, or the one that is assumed to.
+    pub fn likely_formats(&self) -> &[Format] {
+        self.scripted.format.as_ref().map_or(&self.formats, std::slice::from_ref)
+    }
 }
 
 /// The `--initial-controllers` of a controller. With several lists, the files do not say which one counts.
 fn list<'m>(node: &Node, formats: impl IntoIterator<Item = &'m Format>) -> Option<&'m Text> {
     let mut lists = formats.into_iter().filter_map(|format| format.initial_controllers.as_ref());
     let list = lists.next().filter(|list| lists.all(|other| other.as_str() == list.as_str()))?;
-    (node.is_controller() && has_static_voters(node) == Some(false)).then_some(list)
+    (node.is_controller() && node.has_static_voters() == Some(false)).then_some(list)
 }
 
 /// Its entries, as voters. `None` if an id or an address is unknown; the ids of directories often are.
-pub fn entries<'m>(model: &'m Model, node: &'m Node) -> Option<Vec<Asked<'m>>> {
-    entries_in(node, likely_formats(model, node))
+pub fn entries(node: &Node) -> Option<Vec<Asked<'_>>> {
+    entries_in(node, node.likely_formats())
 }
 
 /// The same if these commands format the node.

@@ -5,10 +5,7 @@ use std::cell::OnceCell;
 use std::net::Ipv4Addr;
 
 use super::{Barrier, Gap, Way, asked};
-use crate::quorum::may_be_controller;
-use crate::spread::is_on_unlisted_hosts;
-use crate::unused_files::is_in_one_project;
-use crate::{Cluster, Model, Node, Resolved, machine, project_of};
+use crate::{Cluster, Model, Node, Resolved};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::voter::Voter;
@@ -34,7 +31,7 @@ impl<'m> Members<'m> {
     pub(super) fn of(model: &'m Model, cluster: &'m Cluster) -> Members<'m> {
         let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
         let mut controllers = nodes.clone();
-        controllers.retain(|node| node.is_kraft() && may_be_controller(node));
+        controllers.retain(|node| node.is_kraft() && node.may_be_controller());
 
         let mut by_id: HashMap<_, Vec<_>> = HashMap::default();
         for node in &controllers {
@@ -44,7 +41,7 @@ impl<'m> Members<'m> {
         let mut members = Members {
             model,
             cluster,
-            is_one_deployment: is_in_one_project(model, cluster),
+            is_one_deployment: model.is_in_one_project(cluster),
             has_unseen_machines: false,
             nodes,
             controllers,
@@ -54,7 +51,7 @@ impl<'m> Members<'m> {
             voters_at_own_address: OnceCell::new(),
         };
         members.has_unseen_machines = !cluster.complete && members.lists_unseen_machines()
-            || members.controllers.iter().any(|node| is_on_unlisted_hosts(model, node));
+            || members.controllers.iter().any(|node| model.is_on_unlisted_hosts(node));
         members
     }
 
@@ -76,7 +73,7 @@ impl<'m> Members<'m> {
             }
         }
         for &node in &self.nodes {
-            for port in machine::ports(node) {
+            for port in node.listener_ports() {
                 by_port.entry(port).or_insert_with(|| vec![node]);
             }
         }
@@ -105,8 +102,7 @@ impl<'m> Members<'m> {
 
         // A plain name may be a missing service, unless a node of another project has it.
         let mut owners = self.model.claimed(&host).iter().filter_map(|at| self.model.node(*at));
-        owners.any(|owner| project_of(owner) != project_of(node))
-            && !self.model.is_of_other_setup(node, &host)
+        owners.any(|owner| owner.project() != node.project()) && !self.model.is_of_other_setup(node, &host)
     }
 
     /// What shows that the voter `node` is not at `host`, the address of a machine.
@@ -151,8 +147,9 @@ impl<'m> Members<'m> {
         }
 
         // One machine may have two names, but has each port once.
-        let ports = machine::ports(node);
-        let is_apart = node.process.is_none() && machine::ports(peer).iter().any(|port| ports.contains(port));
+        let ports = node.listener_ports();
+        let is_apart =
+            node.process.is_none() && peer.listener_ports().iter().any(|port| ports.contains(port));
         Some(Way::Blocked(if is_apart {
             Barrier::OtherNode(peer)
         } else {

@@ -21,8 +21,7 @@ use reading::container::Port;
 
 pub use asked::{Asked, Source};
 pub use follow::Links;
-pub use peers::{Peers, runs};
-pub use published::is_forwarded;
+pub use peers::Peers;
 
 /// One node connects to one address.
 #[derive(Clone, Copy)]

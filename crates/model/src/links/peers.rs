@@ -1,7 +1,6 @@
 //! Finds a node that runs in another network stack than a given one.
 
-use crate::unused_files::placed_nodes;
-use crate::{Cluster, Model, Node, machine};
+use crate::{Cluster, Model, Node};
 use reading::hash::HashMap;
 
 /// So many nodes are compared with each one, and as many for each of its ports.
@@ -19,12 +18,12 @@ pub struct Peers<'m> {
 impl<'m> Peers<'m> {
     /// From the nodes that `wanted` accepts.
     pub fn new(model: &'m Model, cluster: &'m Cluster, wanted: impl Fn(&Node) -> bool) -> Peers<'m> {
-        let mut nodes = placed_nodes(model, cluster).filter(|node| wanted(node) && runs(model, node));
+        let mut nodes = model.placed_nodes(cluster).filter(|node| wanted(node) && model.runs(node));
         let first = nodes.by_ref().take(MOST_COMPARED).collect();
 
         let mut by_port: HashMap<u16, Vec<&Node>> = HashMap::default();
         for node in nodes {
-            for port in machine::ports(node) {
+            for port in node.listener_ports() {
                 by_port.entry(port).or_default().push(node);
             }
         }
@@ -32,7 +31,7 @@ impl<'m> Peers<'m> {
     }
 
     fn candidates(&self, node: &Node) -> impl Iterator<Item = &'m Node> {
-        let rivals = machine::ports(node).into_iter().filter_map(|port| self.by_port.get(&port));
+        let rivals = node.listener_ports().into_iter().filter_map(|port| self.by_port.get(&port));
         self.first.iter().chain(rivals.flat_map(|all| all.iter().take(MOST_COMPARED))).copied()
     }
 
@@ -51,8 +50,10 @@ impl<'m> Peers<'m> {
     }
 }
 
-/// False for a service that is scaled to zero.
-pub fn runs(model: &Model, node: &Node) -> bool {
-    let replicas = model.process_of(node).and_then(|s| s.workload().count.as_ref());
-    replicas.is_none_or(|r| r.known().is_none_or(|r| r.trim() != "0"))
+impl Model {
+    /// False for a service that is scaled to zero.
+    pub fn runs(&self, node: &Node) -> bool {
+        let replicas = self.process_of(node).and_then(|s| s.workload().count.as_ref());
+        replicas.is_none_or(|r| r.known().is_none_or(|r| r.trim() != "0"))
+    }
 }

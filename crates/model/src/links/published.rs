@@ -4,8 +4,7 @@ use std::net::Ipv4Addr;
 
 use super::members::{Members, advertised_ports, exclude_each_other, first_label};
 use super::{Barrier, Gap, Source, Way};
-use crate::port_variables::{to_controller, to_listeners};
-use crate::{Aspect, Deployment, EndpointKind, Model, Node, Resolved, Through, is_between_brokers, is_local};
+use crate::{Aspect, Deployment, EndpointKind, Model, Node, Resolved, Through, is_local};
 use knowledge::kafka::address;
 use knowledge::neighbour::proxy::may_be_proxy;
 use reading::container::Port;
@@ -62,11 +61,11 @@ pub(super) fn arrival(members: &Members<'_>, to: &Node, host: &str, through: Thr
 /// Where a port of its machine leads, for a caller who needs the listener of this `source`.
 pub(super) fn through<'m>(model: &'m Model, to: &Node, port: u16, source: Source) -> Through<'m> {
     if source != Source::Broker {
-        return to_controller(model, to, port);
+        return model.through_to_controller(to, port);
     }
     let mut wanted = to.broker_listeners().unwrap_or_default();
-    wanted.retain(|listener| is_between_brokers(to, listener.name));
-    to_listeners(model, to, port, &wanted)
+    wanted.retain(|listener| to.is_between_brokers(listener.name));
+    model.through_to_listeners(to, port, &wanted)
 }
 
 /// Does the node advertise this host with a port that it publishes?
@@ -107,7 +106,7 @@ pub(super) fn enter<'m>(
         Through::Direct | Through::Unknown => return Way::Unknown(Gap::Ports),
     };
 
-    if is_forwarded(model, to, port) {
+    if model.is_forwarded(to, port) {
         return Way::Unknown(Gap::Forwarded);
     }
     Way::Blocked(barrier)
@@ -123,17 +122,19 @@ fn is_open_at(entry: &Port, host: Option<&str>) -> bool {
     }
 }
 
-/// Does a proxy in its project, or a tunnel on its machine, have the port?
-pub fn is_forwarded(model: &Model, node: &Node, port: u16) -> bool {
-    let Some((at, deployment)) = node.process.zip(model.deployment_of(node.process)) else { return false };
-    if model.is_in_doubt(node, Aspect::Ports, port.to_string().as_str()) {
-        return true;
+impl Model {
+    /// Does a proxy in its project, or a tunnel on its machine, have the port?
+    pub fn is_forwarded(&self, node: &Node, port: u16) -> bool {
+        let Some((at, deployment)) = node.process.zip(self.deployment_of(node.process)) else { return false };
+        if self.is_in_doubt(node, Aspect::Ports, port.to_string().as_str()) {
+            return true;
+        }
+        self.may_publish(at.deployment, port)
+            && deployment.processes.iter().any(|process| {
+                process.instance.ports.iter().any(|entry| entry.publishes(port))
+                    && process.image.as_ref().is_some_and(|image| may_be_proxy(image.as_str()))
+            })
     }
-    model.may_publish(at.deployment, port)
-        && deployment.processes.iter().any(|process| {
-            process.instance.ports.iter().any(|entry| entry.publishes(port))
-                && process.image.as_ref().is_some_and(|image| may_be_proxy(image.as_str()))
-        })
 }
 
 fn tcp_ports<'m>(model: &'m Model, node: &Node) -> impl Iterator<Item = &'m Port> + use<'m> {

@@ -4,8 +4,7 @@ use super::members::{Members, differ, exclude_each_other};
 use super::published::{self, Arrival};
 use super::{Asked, Barrier, Gap, Source, Way};
 use crate::connections::{Route, Wanted};
-use crate::unused_files::may_be_unused;
-use crate::{Model, Node, Resolved, Stack, Through, firewall, project_of, quorum};
+use crate::{Model, Node, Resolved, Stack, Through};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
 use reading::container::Port;
@@ -41,7 +40,7 @@ impl<'t, 'm> Trip<'t, 'm> {
             // No machine could publish such ports, so a node with this file must have its own way into the containers' network.
             Way::Blocked(_)
                 if to.process.is_some()
-                    && may_be_unused(members.model, from)
+                    && members.model.may_be_unused(from)
                     && has_voters_on_one_port(to) =>
             {
                 Way::Unknown(Gap::UnusedFile)
@@ -143,7 +142,7 @@ impl<'t, 'm> Trip<'t, 'm> {
             return self.perhaps_forwarded();
         }
 
-        match (self.inside(None), firewall::between(self.model, self.from, self.to, self.port)) {
+        match (self.inside(None), self.model.firewall_between(self.from, self.to, self.port)) {
             (way @ Way::Blocked(_), _) | (way, None) => way,
             (_, Some(wall)) if wall.is_certain() => Way::Blocked(Barrier::Firewall(wall)),
             (_, Some(wall)) => Way::Unknown(Gap::Firewall(wall)),
@@ -241,7 +240,7 @@ impl<'t, 'm> Trip<'t, 'm> {
         if from == to {
             return !members.has_unseen_machines;
         }
-        project_of(from) == project_of(to) || published::are_one_project(model, from, to)
+        from.project() == to.project() || published::are_one_project(model, from, to)
     }
 }
 
@@ -253,5 +252,5 @@ fn has_fixed_controller_ports(node: &Node) -> bool {
 /// Whether two voters in the node's list have the same port.
 fn has_voters_on_one_port(node: &Node) -> bool {
     let mut ports = HashSet::default();
-    quorum::addresses(node).unwrap_or_default().iter().any(|voter| !ports.insert(voter.port))
+    node.quorum_addresses().unwrap_or_default().iter().any(|voter| !ports.insert(voter.port))
 }

@@ -2,12 +2,9 @@
 
 use crate::deployment::Process;
 use crate::instance::Networking;
-use crate::machine;
 use crate::node::Node;
 use crate::quorum;
-use crate::siblings::is_parked;
 use crate::stack::Stack;
-use crate::stage::Stages;
 use crate::table::ProcessRef;
 use crate::tables::Model;
 use knowledge::kafka::address;
@@ -109,7 +106,7 @@ impl Model {
     /// without containers never runs.
     pub fn together(&self, a: &Node, b: &Node) -> bool {
         // A cluster that is scaled to zero as a whole also comes back as a whole.
-        if is_parked(self, a) != is_parked(self, b) {
+        if self.is_parked(a) != self.is_parked(b) {
             return false;
         }
 
@@ -118,7 +115,7 @@ impl Model {
         let (Some(x), Some(y)) = (self.process(x), self.process(y)) else { return true };
         if is_one_deployment {
             let (x, y) = (x.workload(), y.workload());
-            return x.runs_with(y) || Stages::of(self).are_switched_on_together(project, x, y);
+            return x.runs_with(y) || self.compose.stages.are_switched_on_together(project, x, y);
         }
 
         // Two files in one folder with the same service and the same settings. In KRaft mode, the voters show how many of them run.
@@ -161,7 +158,7 @@ impl Node {
 
 /// Otherwise, files next to each other are examples of which only one runs at a time.
 fn are_for_two_hosts(a: &Node, b: &Node) -> bool {
-    if a.id() != b.id() && quorum::spans_hosts(a) && quorum::spans_hosts(b) {
+    if a.id() != b.id() && a.quorum_spans_hosts() && b.quorum_spans_hosts() {
         return true;
     }
     by_name::for_two_hosts(&a.name, &b.name) && !(says_loopback_only(a) && says_loopback_only(b))
@@ -194,7 +191,7 @@ fn start_script(node: &Node) -> Option<FileId> {
 
 fn at_one_address(node: &Node) -> Option<String> {
     let script = start_script(node)?;
-    Some(format!("{} in script {}", machine::of_whole_quorum(node)?, script.0))
+    Some(format!("{} in script {}", node.host_of_whole_quorum()?, script.0))
 }
 
 fn on_loopback(node: &Node) -> Option<String> {
@@ -202,7 +199,7 @@ fn on_loopback(node: &Node) -> Option<String> {
         return None;
     }
 
-    let controllers = quorum::addresses(node)?;
+    let controllers = node.quorum_addresses()?;
     let mut sockets = HashSet::default();
     let mut all = Vec::new();
     for quorum::Address { host, port, .. } in &controllers {

@@ -74,7 +74,9 @@ impl Model {
     }
 }
 
-/// The deployment that runs a node, if it is in a container.
-pub fn project_of(node: &Node) -> Option<DeploymentRef> {
-    node.process.map(|at| at.deployment)
+impl Node {
+    /// The deployment that runs a node, if it is in a container.
+    pub fn project(&self) -> Option<DeploymentRef> {
+        self.process.map(|at| at.deployment)
+    }
 }

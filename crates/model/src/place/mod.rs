@@ -6,10 +6,9 @@ pub(crate) mod index;
 mod lookup;
 mod names;
 mod networks;
-pub mod port_variables;
+mod port_variables;
 mod ports;
 mod variants;
 
-pub use lookup::project_of;
 pub use names::Resolved;
 pub use ports::{Through, is_local};

@@ -212,7 +212,7 @@ impl Model {
             return false;
         };
         let is_in_swarm =
-            |process| crate::swarm::evidence(self, ProcessRef { deployment: project, process }).is_some();
+            |process| self.swarm_evidence(ProcessRef { deployment: project, process }).is_some();
         let is_service = |name: &str| !names.called(name).is_empty();
         let ends_with_service = |name: &str, marks: &[char]| {
             name.match_indices(marks).any(|(i, _)| name.get(i + 1..).is_some_and(is_service))

@@ -27,7 +27,7 @@ impl Model {
                     .take_while(|other| path::upwards(folder(other)).any(|f| f == above))
                     .filter(|(other, _)| {
                         self.deployments.get(*other).is_some_and(|other| !other.is_apart_from(own))
-                            && self.inferred.stages.meet(at.deployment, *other)
+                            && self.compose.stages.meet(at.deployment, *other)
                     })
                     .take(MOST_VARIANTS)
                     .filter(|(other, _)| !self.is_variant(at.deployment, *other, name));

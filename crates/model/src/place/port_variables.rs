@@ -13,60 +13,62 @@ use reading::compose::Problem;
 use reading::container::{Port, only_hides_variables};
 use reading::text::Slice;
 
-/// [`Model::through`] for a caller who needs one of these listeners. An empty list stands for any.
-pub fn to_listeners<'m>(model: &'m Model, node: &Node, port: u16, wanted: &[Listener<'_>]) -> Through<'m> {
-    model.through_unless(node, port, &|process| {
-        process.instance.ports_incomplete || has_unknown_host_port(process, &ports_of(wanted))
-    })
-}
-
-/// The same for a client.
-pub fn to_broker<'m>(model: &'m Model, node: &Node, port: u16) -> Through<'m> {
-    to_listeners(model, node, port, &node.broker_listeners().unwrap_or_default())
-}
-
-/// The same for a node that looks for its controller.
-pub fn to_controller<'m>(model: &'m Model, node: &Node, port: u16) -> Through<'m> {
-    model.through_unless(node, port, &|process| {
-        process.instance.ports_incomplete && client_port_variable(model, node).is_none()
-            || has_unknown_host_port(process, &controller_ports(node, port))
-    })
-}
-
-/// May a service of the project take `port` of the host, and pass it on to a node?
-pub fn may_forward(model: &Model, project: DeploymentRef, port: u16) -> bool {
-    let may_take = |process: &Process| {
-        let is_proxy = || match &process.image {
-            Some(image) => may_be_proxy(image.as_str()),
-            None => !process.variable_names().any(names_server),
-        };
-        let has_it = |entry: &Port| {
-            entry.publishes(port) || entry.published_unknown && (entry.target.covers(port) || is_proxy())
-        };
-        process.instance.ports_incomplete || process.instance.ports.iter().any(has_it)
-    };
-
-    model.may_publish(project, port)
-        && model.deployments.get(project).is_none_or(|project| project.processes.iter().any(may_take))
-}
-
-/// The variable in `${PORT}:${PORT}`, if each unknown port of the container is one that it gives to clients.
-pub fn client_port_variable<'m>(model: &'m Model, node: &Node) -> Option<&'m str> {
-    let (project, process) = (model.deployment_of(node.process)?, model.process_of(node)?);
-    // The service that it extends may have more ports.
-    if process.environment_incomplete.as_ref().is_some_and(|gap| !only_hides_variables(gap)) {
-        return None;
+impl Model {
+    /// [`Model::through`] for a caller who needs one of these listeners. An empty list stands for any.
+    pub fn through_to_listeners(&self, node: &Node, port: u16, wanted: &[Listener<'_>]) -> Through<'_> {
+        self.through_unless(node, port, &|process| {
+            process.instance.ports_incomplete || has_unknown_host_port(process, &ports_of(wanted))
+        })
     }
 
-    let listeners = node.advertised_listeners();
-    let ports = listeners.iter().flat_map(|one| [one.listener.port_text, one.opened.port_text]);
-    let for_clients = Vec::from_iter(ports.filter_map(|port| variable_in(project, port)));
-
-    let mut found = None;
-    for target in unknown_targets(process) {
-        found = Some(variable_in(project, target).filter(|name| for_clients.contains(name))?);
+    /// The same for a client.
+    pub fn through_to_broker(&self, node: &Node, port: u16) -> Through<'_> {
+        self.through_to_listeners(node, port, &node.broker_listeners().unwrap_or_default())
     }
-    found
+
+    /// The same for a node that looks for its controller.
+    pub fn through_to_controller(&self, node: &Node, port: u16) -> Through<'_> {
+        self.through_unless(node, port, &|process| {
+            process.instance.ports_incomplete && self.client_port_variable(node).is_none()
+                || has_unknown_host_port(process, &controller_ports(node, port))
+        })
+    }
+
+    /// May a service of the project take `port` of the host, and pass it on to a node?
+    pub fn may_forward(&self, project: DeploymentRef, port: u16) -> bool {
+        let may_take = |process: &Process| {
+            let is_proxy = || match &process.image {
+                Some(image) => may_be_proxy(image.as_str()),
+                None => !process.variable_names().any(names_server),
+            };
+            let has_it = |entry: &Port| {
+                entry.publishes(port) || entry.published_unknown && (entry.target.covers(port) || is_proxy())
+            };
+            process.instance.ports_incomplete || process.instance.ports.iter().any(has_it)
+        };
+
+        self.may_publish(project, port)
+            && self.deployments.get(project).is_none_or(|project| project.processes.iter().any(may_take))
+    }
+
+    /// The variable in `${PORT}:${PORT}`, if each unknown port of the container is one that it gives to clients.
+    pub fn client_port_variable(&self, node: &Node) -> Option<&str> {
+        let (project, process) = (self.deployment_of(node.process)?, self.process_of(node)?);
+        // The service that it extends may have more ports.
+        if process.environment_incomplete.as_ref().is_some_and(|gap| !only_hides_variables(gap)) {
+            return None;
+        }
+
+        let listeners = node.advertised_listeners();
+        let ports = listeners.iter().flat_map(|one| [one.listener.port_text, one.opened.port_text]);
+        let for_clients = Vec::from_iter(ports.filter_map(|port| variable_in(project, port)));
+
+        let mut found = None;
+        for target in unknown_targets(process) {
+            found = Some(variable_in(project, target).filter(|name| for_clients.contains(name))?);
+        }
+        found
+    }
 }
 
 /// Empty if one of them is unknown.

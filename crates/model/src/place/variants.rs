@@ -2,7 +2,6 @@
 
 use crate::deployment::Process;
 use crate::node::Node;
-use crate::quorum;
 use crate::table::DeploymentRef;
 use crate::tables::Model;
 use knowledge::kafka::address;
@@ -77,8 +76,8 @@ impl Model {
     }
 
     fn has_all_voters(&self, project: DeploymentRef, node: &Node) -> bool {
-        let controllers = self.nodes_of(project).filter(|node| quorum::is_meant_as_controller(node)).count();
-        quorum::addresses(node).is_some_and(|voters| voters.len() <= controllers)
+        let controllers = self.nodes_of(project).filter(|node| node.is_meant_as_controller()).count();
+        node.quorum_addresses().is_some_and(|voters| voters.len() <= controllers)
     }
 }
 

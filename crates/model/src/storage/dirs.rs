@@ -1,6 +1,6 @@
 //! The directories in which a node stores its data.
 
-use crate::node::{Lookup, Node, image_facts};
+use crate::node::{Lookup, Node};
 use knowledge::image::LogDirs;
 use knowledge::kafka::setting::{Origin, Setting};
 use reading::source::Span;
@@ -16,9 +16,16 @@ pub struct Dir<'n> {
     pub setting: Option<&'n str>,
 }
 
-/// The directories of a node, when all of them are known.
-pub fn dirs<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {
-    as_written(node).filter(|all| all.iter().all(|dir| dir.path.starts_with('/')))
+impl Node {
+    /// The directories of a node, when all of them are known.
+    pub fn data_dirs(&self) -> Option<Vec<Dir<'_>>> {
+        as_written(self).filter(|all| all.iter().all(|dir| dir.path.starts_with('/')))
+    }
+
+    /// The key or variable with which a user sets `log.dirs`.
+    pub fn log_dirs_setting(&self) -> &'static str {
+        if self.entry.is_some() { self.image_facts.log_dirs_variable } else { "log.dirs" }
+    }
 }
 
 /// The same, also with paths that start in the working directory of a node on a host.
@@ -41,7 +48,7 @@ pub(super) fn partly_known_dirs(node: &Node) -> Vec<(Slice<'_>, bool)> {
 fn as_written<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {
     let set = |key: &str| node.settings.get(key).filter(|s| !s.value.as_str().trim().is_empty());
     let name = |setting: &'n Setting| match setting.origin {
-        Origin::Image => log_dirs_setting(node),
+        Origin::Image => node.log_dirs_setting(),
         _ => setting.name.as_str(),
     };
     let mut dirs = Vec::new();
@@ -54,7 +61,7 @@ fn as_written<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {
         }
         None if default_counts(node) => {
             let Lookup::Default(dir) = node.lookup("log.dir") else { return None };
-            let setting = Some(log_dirs_setting(node));
+            let setting = Some(node.log_dirs_setting());
             dirs.push(Dir { path: dir, set: None, setting });
         }
         None => return None,
@@ -66,18 +73,13 @@ fn as_written<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {
     Some(dirs)
 }
 
-/// The key or variable with which a user sets `log.dirs`.
-pub fn log_dirs_setting(node: &Node) -> &'static str {
-    if node.entry.is_some() { image_facts(node).log_dirs_variable } else { "log.dirs" }
-}
-
 fn clean(path: &str) -> &str {
     path.trim().trim_end_matches('/')
 }
 
 /// True if Kafka uses its own default for what these files do not set.
 fn default_counts(node: &Node) -> bool {
-    let keeps_default = image_facts(node).log_dirs == LogDirs::KafkasDefault;
+    let keeps_default = node.image_facts.log_dirs == LogDirs::KafkasDefault;
     let script = keeps_default && node.entry.as_ref().is_some_and(|e| e.pristine && e.complete);
     script || node.entry.is_none() && node.settings.iter().any(|s| s.origin == Origin::File)
 }

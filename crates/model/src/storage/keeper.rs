@@ -1,9 +1,9 @@
 //! What keeps a directory of a container: a volume, the image or the container itself.
 
-use super::dirs::{Dir, dirs};
+use super::dirs::Dir;
 use super::mounts::is_at_or_below;
 use crate::deployment::Process;
-use crate::node::{Node, image_facts};
+use crate::node::Node;
 use knowledge::image::{DataKind, dockerfile};
 use reading::container::{MountKind, MountSource};
 
@@ -22,54 +22,56 @@ pub enum Keeper {
     Other,
 }
 
-/// What keeps `path`.
-pub fn keeper(node: &Node, process: &Process, path: &str) -> Keeper {
-    let found = process.mount_at(path);
-    // A volume that the image declares hides that part of a volume mounted at a parent folder.
-    if let Some(own) = image_volume_at(node, path) {
-        let above = found.is_none_or(|m| !is_at_or_below(m.target.as_str(), own));
-        if above {
-            return Keeper::Image;
+impl Node {
+    /// What keeps `path`.
+    pub fn keeper(&self, process: &Process, path: &str) -> Keeper {
+        let found = process.mount_at(path);
+        // A volume that the image declares hides that part of a volume mounted at a parent folder.
+        if let Some(own) = self.image_volume_at(path) {
+            let above = found.is_none_or(|m| !is_at_or_below(m.target.as_str(), own));
+            if above {
+                return Keeper::Image;
+            }
+        }
+        match found {
+            None => Keeper::Container,
+            Some(mount) => match (&mount.source, mount.kind) {
+                (_, MountKind::Tmpfs | MountKind::Config) => Keeper::Other,
+                (MountSource::Bind(..) | MountSource::Volume(_), _) => Keeper::Named,
+                (MountSource::Anonymous, _) => Keeper::Anonymous,
+                _ => Keeper::Other,
+            },
         }
     }
-    match found {
-        None => Keeper::Container,
-        Some(mount) => match (&mount.source, mount.kind) {
-            (_, MountKind::Tmpfs | MountKind::Config) => Keeper::Other,
-            (MountSource::Bind(..) | MountSource::Volume(_), _) => Keeper::Named,
-            (MountSource::Anonymous, _) => Keeper::Anonymous,
-            _ => Keeper::Other,
-        },
+
+    /// The directories whose data goes with the container, if all of them are known.
+    pub fn lost_dirs(&self, process: &Process) -> Option<Vec<Dir<'_>>> {
+        let mut dirs = self.data_dirs()?;
+        dirs.retain(|dir| !matches!(self.keeper(process, dir.path), Keeper::Named | Keeper::Other));
+        Some(dirs)
     }
-}
 
-/// The directories whose data goes with the container, if all of them are known.
-pub fn lost_dirs<'n>(node: &'n Node, process: &Process) -> Option<Vec<Dir<'n>>> {
-    let mut dirs = dirs(node)?;
-    dirs.retain(|dir| !matches!(keeper(node, process, dir.path), Keeper::Named | Keeper::Other));
-    Some(dirs)
-}
+    /// May a volume or a host folder have the node's data?
+    pub fn may_keep_data(&self, process: &Process) -> bool {
+        let is_mounted = |dir: &Dir| process.mount_at(dir.path).is_some();
+        !process.mounts.is_empty() && self.data_dirs().is_none_or(|dirs| dirs.iter().any(is_mounted))
+    }
 
-/// May a volume or a host folder have the node's data?
-pub fn may_keep_data(node: &Node, process: &Process) -> bool {
-    let is_mounted = |dir: &Dir| process.mount_at(dir.path).is_some();
-    !process.mounts.is_empty() && dirs(node).is_none_or(|dirs| dirs.iter().any(is_mounted))
-}
+    /// The data volume that the vendor's image declares.
+    pub fn image_volume(&self) -> Option<&'static str> {
+        let data = self.image_facts.data?;
+        (data.kind == DataKind::Volume).then_some(data.folder)
+    }
 
-/// The data volume that the vendor's image declares.
-pub fn image_volume(node: &Node) -> Option<&'static str> {
-    let data = image_facts(node).data?;
-    (data.kind == DataKind::Volume).then_some(data.folder)
-}
+    /// That one, and the volumes of the user's Dockerfile.
+    pub fn image_volumes(&self) -> impl Iterator<Item = &str> {
+        let declared = self.built.iter().flat_map(|built| dockerfile::volumes(built));
+        let folders = declared.filter_map(|folder| Some(folder.known()?.trim_end_matches('/')));
+        folders.filter(|folder| folder.starts_with('/')).chain(self.image_volume())
+    }
 
-/// That one, and the volumes of the user's Dockerfile.
-pub fn image_volumes(node: &Node) -> impl Iterator<Item = &str> {
-    let declared = node.built.iter().flat_map(|built| dockerfile::volumes(built));
-    let folders = declared.filter_map(|folder| Some(folder.known()?.trim_end_matches('/')));
-    folders.filter(|folder| folder.starts_with('/')).chain(image_volume(node))
-}
-
-/// The innermost of these that has `path`.
-pub fn image_volume_at<'n>(node: &'n Node, path: &str) -> Option<&'n str> {
-    image_volumes(node).filter(|volume| is_at_or_below(path, volume)).max_by_key(|volume| volume.len())
+    /// The innermost of these that has `path`.
+    pub fn image_volume_at(&self, path: &str) -> Option<&str> {
+        self.image_volumes().filter(|volume| is_at_or_below(path, volume)).max_by_key(|volume| volume.len())
+    }
 }

@@ -2,14 +2,14 @@
 
 use super::dirs::{partly_known_dirs, with_relative};
 use super::disks::{DataDir, Disk, PathStart};
-use super::keeper::{Keeper, keeper};
+use super::keeper::Keeper;
 use super::mounts::is_at_or_below;
 use super::partly_known::{PartlyKnown, WORKING_DIRECTORY, normalise, with_variable_names};
 use crate::deployment::{Deployment, Platform, Process};
 use crate::kubernetes::pod::Pod;
 use crate::kubernetes::volume::Backing;
 use crate::node::Node;
-use crate::project_name::{NameSource, ProjectName, WorkingDirectory};
+use crate::project_name::{NameSource, WorkingDirectory};
 use crate::tables::Model;
 use reading::container::{Mount, MountKind, MountSource};
 use reading::source::path;
@@ -76,7 +76,7 @@ impl Model {
             set: dir.set,
             has_partitions: at < partitions,
             has_metadata: metadata == Some(dir.path),
-            ..dir_at(self, node, dir.path)
+            ..self.dir_at(node, dir.path)
         });
         located.collect()
     }
@@ -94,27 +94,58 @@ impl Model {
             None => self.data_dirs(node).iter().any(DataDir::lasts),
         }
     }
-}
 
-/// The directories that a node sets, if their paths contain unknown variables. They can be compared with those of another
-/// revision, but no command can name them, so [`Model::data_dirs`] leaves them out.
-pub fn dirs_with_variables<'m>(model: &'m Model, node: &'m Node) -> Vec<DataDir<'m>> {
-    let mut dirs = Vec::new();
-    for (written, has_partitions) in partly_known_dirs(node) {
-        let path = match written.known() {
-            // A property file has `${DATA}/kafka`, which a script fills in.
-            Some(template) => PartlyKnown::parse(template),
-            None => PartlyKnown::new(written, &model.hole_sources),
-        };
-        let dir = located(model, node, written.as_str().trim_end_matches('/'), path);
-        dirs.push(DataDir { set: Some(written.span()), has_partitions, ..dir });
+    /// The directories that a node sets, if their paths contain unknown variables. They can be compared with those of another
+    /// revision, but no command can name them, so [`Model::data_dirs`] leaves them out.
+    pub fn dirs_with_variables<'m>(&'m self, node: &'m Node) -> Vec<DataDir<'m>> {
+        let mut dirs = Vec::new();
+        for (written, has_partitions) in partly_known_dirs(node) {
+            let path = match written.known() {
+                // A property file has `${DATA}/kafka`, which a script fills in.
+                Some(template) => PartlyKnown::parse(template),
+                None => PartlyKnown::new(written, &self.hole_sources),
+            };
+            let dir = located(self, node, written.as_str().trim_end_matches('/'), path);
+            dirs.push(DataDir { set: Some(written.span()), has_partitions, ..dir });
+        }
+        dirs
     }
-    dirs
-}
 
-/// The directory that a node would have at `path`.
-pub fn dir_at<'m>(model: &'m Model, node: &Node, path: &'m str) -> DataDir<'m> {
-    located(model, node, path, known(path))
+    /// The directory that a node would have at `path`.
+    pub fn dir_at<'m>(&'m self, node: &Node, path: &'m str) -> DataDir<'m> {
+        located(self, node, path, known(path))
+    }
+
+    /// Where a relative mount leads on the host, if a script shows that. Among the checked files, it leads to `found`.
+    pub fn path_on_host(&self, node: &Node, written: &str, found: Option<&str>) -> Option<String> {
+        let site = self.project_name(node)?.site.as_ref()?;
+        // An included file has its own folder.
+        let starts_in_project = found? == path::join(&self.deployment_of(node.process)?.folder, written);
+        (written.starts_with('.') && starts_in_project && !site.folder.contains(HOLE))
+            .then(|| path::join(&site.folder, written))
+    }
+
+    /// Is `dir` in a volume that is named after a project whose name is a guess?
+    pub fn has_guessed_name(&self, node: &Node, dir: &DataDir<'_>) -> bool {
+        let (Disk::Volume(name), Some(MountSource::Volume(key)), Some(project)) =
+            (&dir.disk, dir.mount.map(|mount| &mount.source), self.project_name(node))
+        else {
+            return false;
+        };
+        let Some(deployment) = self.deployment_of(node.process) else { return false };
+        // `name: shop-${STAGE}` is partly unknown, but it is not a guess.
+        if project.source == NameSource::Stated
+            && deployment.unknown_name.is_some()
+            && !project.may_be_replaced
+        {
+            return false;
+        }
+        if deployment.volume(key).is_some_and(|volume| volume.fixed_name.is_some()) {
+            project.is_guessed_in(name)
+        } else {
+            project.is_guess()
+        }
+    }
 }
 
 fn located<'m>(model: &'m Model, node: &Node, written: &'m str, path: PartlyKnown) -> DataDir<'m> {
@@ -130,7 +161,7 @@ fn located<'m>(model: &'m Model, node: &Node, written: &'m str, path: PartlyKnow
         inside,
         references,
         start,
-        may_be_in_other_project: ProjectName::of(model, node).is_some_and(|name| name.may_be_replaced),
+        may_be_in_other_project: model.project_name(node).is_some_and(|name| name.may_be_replaced),
         mount,
         set: None,
         has_partitions: false,
@@ -174,7 +205,7 @@ impl<'m> Locator<'m, '_> {
                 .map_or_else(Location::unknown, |pod| self.in_pod(pod, written))
                 .join(below_mount);
         }
-        let source = match (keeper(node, process, written), mount.map(|mount| (&mount.source, mount.kind))) {
+        let source = match (node.keeper(process, written), mount.map(|mount| (&mount.source, mount.kind))) {
             (_, Some((MountSource::Named(_), _) | (MountSource::Other, MountKind::Volume(None)))) => {
                 Location::unknown()
             }
@@ -215,7 +246,9 @@ impl<'m> Locator<'m, '_> {
                 project_folder: &deployment.folder,
                 is_working_directory: starts_in_working_directory,
             });
-        let may_run_elsewhere = ProjectName::of(self.model, self.node)
+        let may_run_elsewhere = self
+            .model
+            .project_name(self.node)
             .is_some_and(|own| own.working_directory == WorkingDirectory::Unknown);
         if is_compose && starts_in_working_directory && !may_run_elsewhere {
             folder.text = folder.text.replacen(HOLE, ".", 1);
@@ -226,7 +259,7 @@ impl<'m> Locator<'m, '_> {
             .filter(|_| folder.text.starts_with('.'))
             .map(|_| path::join(&deployment.folder, &folder.text));
         let found = found.filter(|_| !starts_in_working_directory).or(in_project.as_deref());
-        let location = match on_host(self.model, self.node, &folder.text, found) {
+        let location = match self.model.path_on_host(self.node, &folder.text, found) {
             Some(text) => Location::on_machine(PartlyKnown { text, ..folder }),
             // A checkout in /tmp says nothing about the folder in which the project runs.
             None if folder.text.starts_with('.') => Location {
@@ -260,7 +293,7 @@ impl<'m> Locator<'m, '_> {
     }
 
     fn project_name(&self, deployment: &Deployment) -> PartlyKnown {
-        if let Some(name) = ProjectName::likeliest(self.model, self.node) {
+        if let Some(name) = self.model.likeliest_project_name(self.node) {
             return known(name);
         }
         let Some(written) = &deployment.unknown_name else {
@@ -334,49 +367,25 @@ fn may_be_below_other_mount(process: &Process, own: Option<&Mount>, path: &Partl
     })
 }
 
-/// Where a relative mount leads on the host, if a script shows that. Among the checked files, it leads to `found`.
-pub fn on_host(model: &Model, node: &Node, written: &str, found: Option<&str>) -> Option<String> {
-    let site = ProjectName::of(model, node)?.site.as_ref()?;
-    // An included file has its own folder.
-    let starts_in_project = found? == path::join(&model.deployment_of(node.process)?.folder, written);
-    (written.starts_with('.') && starts_in_project && !site.folder.contains(HOLE))
-        .then(|| path::join(&site.folder, written))
-}
-
-/// Is `dir` in a volume that is named after a project whose name is a guess?
-pub fn has_guessed_name(model: &Model, node: &Node, dir: &DataDir<'_>) -> bool {
-    let (Disk::Volume(name), Some(MountSource::Volume(key)), Some(project)) =
-        (&dir.disk, dir.mount.map(|mount| &mount.source), ProjectName::of(model, node))
-    else {
-        return false;
-    };
-    let Some(deployment) = model.deployment_of(node.process) else { return false };
-    // `name: shop-${STAGE}` is partly unknown, but it is not a guess.
-    if project.source == NameSource::Stated && deployment.unknown_name.is_some() && !project.may_be_replaced {
-        return false;
+impl Deployment {
+    /// The volume or host folder that a container mounts, in the words of a message. `None` if it is unknown.
+    pub fn behind_mount(&self, mount: &Mount) -> Option<String> {
+        let on_machine = |folder: &str| Some(format!("{} on the host", path::normalise(folder)));
+        let key = match &mount.source {
+            MountSource::Volume(key) if key.known().is_some() => key,
+            MountSource::Bind(written, found) => {
+                return on_machine(found.as_deref().unwrap_or(written.known()?));
+            }
+            _ => return None,
+        };
+        let declared = self.volume(key);
+        if let Some(device) = declared.and_then(|volume| volume.device.as_ref()) {
+            return on_machine(if device.as_str() == "tmpfs" { "" } else { device.as_str() });
+        }
+        Some(match (declared.and_then(|volume| volume.fixed_name.as_ref()), &self.name) {
+            (Some(fixed), _) => format!("the volume {fixed}"),
+            (None, Some(project)) => format!("the volume {project}_{key}"),
+            (None, None) => format!("the volume {HOLE}_{key}"),
+        })
     }
-    if deployment.volume(key).is_some_and(|volume| volume.fixed_name.is_some()) {
-        project.is_guessed_in(name)
-    } else {
-        project.is_guess()
-    }
-}
-
-/// The volume or host folder that a container mounts, in the words of a message. `None` if it is unknown.
-pub fn behind_mount(deployment: &Deployment, mount: &Mount) -> Option<String> {
-    let on_machine = |folder: &str| Some(format!("{} on the host", path::normalise(folder)));
-    let key = match &mount.source {
-        MountSource::Volume(key) if key.known().is_some() => key,
-        MountSource::Bind(written, found) => return on_machine(found.as_deref().unwrap_or(written.known()?)),
-        _ => return None,
-    };
-    let declared = deployment.volume(key);
-    if let Some(device) = declared.and_then(|volume| volume.device.as_ref()) {
-        return on_machine(if device.as_str() == "tmpfs" { "" } else { device.as_str() });
-    }
-    Some(match (declared.and_then(|volume| volume.fixed_name.as_ref()), &deployment.name) {
-        (Some(fixed), _) => format!("the volume {fixed}"),
-        (None, Some(project)) => format!("the volume {project}_{key}"),
-        (None, None) => format!("the volume {HOLE}_{key}"),
-    })
 }

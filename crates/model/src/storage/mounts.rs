@@ -15,20 +15,15 @@ impl Process {
     pub fn file_at(&self, path: &str) -> Option<String> {
         self.mount_at(path)?.on_host(path)
     }
-}
 
-/// The same as [`Process::mount_at`].
-pub fn mount<'m>(process: &'m Process, path: &str) -> Option<&'m Mount> {
-    process.mount_at(path)
-}
+    /// Does a named volume, a claim or a folder of the host provide `path`?
+    pub fn has_named_mount(&self, path: &str) -> bool {
+        let source = self.mount_at(path).map(|mount| &mount.source);
+        matches!(source, Some(MountSource::Volume(_) | MountSource::Bind(..)))
+    }
 
-/// Does a named volume, a claim or a folder of the host provide `path`?
-pub fn has_named_mount(process: &Process, path: &str) -> bool {
-    let source = process.mount_at(path).map(|mount| &mount.source);
-    matches!(source, Some(MountSource::Volume(_) | MountSource::Bind(..)))
-}
-
-/// True when a mount's target or source is not known.
-pub fn has_unknown_mount(process: &Process) -> bool {
-    process.mounts.iter().any(|m| m.target.slice().has_hole() || m.kind == MountKind::Volume(None))
+    /// True when a mount's target or source is not known.
+    pub fn has_unknown_mount(&self) -> bool {
+        self.mounts.iter().any(|m| m.target.slice().has_hole() || m.kind == MountKind::Volume(None))
+    }
 }

@@ -9,11 +9,13 @@ use reading::source::path;
 /// The programs that set owners or modes, or copy them from elsewhere.
 const SETTERS: [&str; 8] = ["chgrp", "chmod", "chown", "install", "mount", "rsync", "tar", "umask"];
 
-/// Whether an init container of this process may change who can write to a disk. Only root can, as a new disk belongs to root.
-pub fn init_may_change_rights(process: &Process) -> bool {
-    // The init containers of a patched pod are not read.
-    let are_unknown = process.is_prepared && process.preparations.is_empty();
-    are_unknown || process.preparations.iter().any(may_change_rights)
+impl Process {
+    /// Whether an init container of this process may change who can write to a disk. Only root can, as a new disk belongs to root.
+    pub fn init_may_change_rights(&self) -> bool {
+        // The init containers of a patched pod are not read.
+        let are_unknown = self.is_prepared && self.preparations.is_empty();
+        are_unknown || self.preparations.iter().any(may_change_rights)
+    }
 }
 
 fn may_change_rights(init: &Process) -> bool {

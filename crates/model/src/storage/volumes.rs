@@ -72,16 +72,18 @@ fn volumes<'m>(model: &'m Model, node: &Node) -> Vec<Volume<'m>> {
     process.mounts.iter().map(|mount| Volume::of_container(deployment, mount)).collect()
 }
 
-/// The volume of a node that provides `path`.
-pub fn volume_at<'m>(model: &'m Model, node: &Node, path: &str) -> Option<Volume<'m>> {
-    provider(&volumes(model, node), path, |volume| volume.target).copied()
-}
+impl Model {
+    /// The volume of a node that provides `path`.
+    pub fn volume_at(&self, node: &Node, path: &str) -> Option<Volume<'_>> {
+        provider(&volumes(self, node), path, |volume| volume.target).copied()
+    }
 
-/// Does another node of the deployment mount the volume that provides `path`?
-pub fn is_shared(model: &Model, node: &Node, path: &str) -> bool {
-    let source = volume_at(model, node, path).and_then(|volume| volume.source);
-    let (Some(source), Some(own)) = (source, node.process) else { return false };
+    /// Does another node of the deployment mount the volume that provides `path`?
+    pub fn is_volume_shared(&self, node: &Node, path: &str) -> bool {
+        let source = self.volume_at(node, path).and_then(|volume| volume.source);
+        let (Some(source), Some(own)) = (source, node.process) else { return false };
 
-    let others = model.nodes_of(own.deployment).filter(|other| *other != node);
-    others.flat_map(|other| volumes(model, other)).any(|volume| volume.source == Some(source))
+        let others = self.nodes_of(own.deployment).filter(|other| *other != node);
+        others.flat_map(|other| volumes(self, other)).any(|volume| volume.source == Some(source))
+    }
 }

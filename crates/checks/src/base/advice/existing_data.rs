@@ -4,7 +4,6 @@ use crate::base::diagnostic::traits::Precaution;
 use crate::base::prelude::*;
 use knowledge::image::variable::without_prefix;
 use knowledge::kafka::data_keys::{Stake, stake};
-use model::storage::dirs::dirs;
 
 const OLD_VOTERS_STAY: &str = "If the cluster has data, keep the voters that it has been running with: empty controllers can outvote \
      the others and erase all topics. To change the voters safely, see `kraftlint explain KL116`.";
@@ -110,7 +109,7 @@ pub(crate) fn precaution(model: &Model, finding: &Finding) -> Option<Caution> {
 
 /// `kafka2 (/data) and kafka3 (/data) are already formatted with WHAT.` `None` without nodes.
 pub(crate) fn already_formatted(nodes: &[&Node], what: &str) -> Option<String> {
-    let with_dirs = |node: &&Node| match dirs(node).as_deref() {
+    let with_dirs = |node: &&Node| match node.data_dirs().as_deref() {
         Some(own @ [_, ..]) => format!("{node} ({})", join_nodes(own.iter().map(|dir| dir.path))),
         _ => node.to_string(),
     };

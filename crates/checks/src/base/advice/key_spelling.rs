@@ -2,14 +2,14 @@
 
 use knowledge::image::style;
 use knowledge::kafka::setting::Origin;
-use model::{Node, image_facts};
+use model::Node;
 
 /// How the user of a node sets `key`: with a variable of its image, or under its own name.
 pub(crate) fn spelled(node: &Node, key: &str) -> String {
     let names = || node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| s.name.as_str());
     let has_variables = node.entry.is_some() && names().next().is_some();
     if has_variables
-        && let Some(style) = style::of_container(image_facts(node), names())
+        && let Some(style) = style::of_container(node.image_facts, names())
         && let Some(variable) = style.variable(key, node.versions)
     {
         return variable;

@@ -93,7 +93,7 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
         let as_voter = own_voter_port(cx, node);
         for other in cx.nodes_near(node.anchor.file) {
             if other != node && cx.model.same_stack(node, other) == Some(true) {
-                taken.extend(model::machine::ports(other));
+                taken.extend(other.listener_ports());
                 taken.extend(own_voter_port(cx, other).filter(|port| Some(*port) != as_voter));
             }
         }
@@ -252,9 +252,8 @@ fn all_brokers_publish_alike(cx: &Context<'_>, node: &Node) -> bool {
 
 /// The first port that a node's container publishes: its number on the host, and in the container.
 fn first_published_port(cx: &Context<'_>, node: &Node) -> Option<(u16, u16)> {
-    let process = cx
-        .process_of(node)
-        .filter(|_| is_compose_service(cx, node) && !model::swarm::is_in_swarm(cx.model, node))?;
+    let process =
+        cx.process_of(node).filter(|_| is_compose_service(cx, node) && !cx.model.is_in_swarm(node))?;
     let port = process.instance.ports.first()?;
     let outer = port.published.filter(|range| range.start == range.end)?;
     Some((outer.start, port.target.start))

@@ -5,16 +5,15 @@ use super::new_lines::written;
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
 use knowledge::image::LogDirs;
-use model::storage::dirs::{dirs, log_dirs_setting};
 
 /// Moves each directory for which `new_path` has a path, and keeps the others. `lead` starts the advice.
 pub(crate) fn move_dirs(node: &Node, lead: &str, new_path: impl Fn(&str) -> Option<String>) -> Advice {
     let is_set =
         |key: &str| written(node, key).is_some_and(|setting| !setting.value.as_str().trim().is_empty());
-    let mut dirs = dirs(node).unwrap_or_default();
+    let mut dirs = node.data_dirs().unwrap_or_default();
     let metadata = if is_set("metadata.log.dir") { dirs.pop() } else { None };
 
-    if image_facts(node).log_dirs == LogDirs::Overwritten
+    if node.image_facts.log_dirs == LogDirs::Overwritten
         && node.entry.is_some()
         && let Some((old, new)) = dirs.iter().find_map(|dir| Some((dir.path, new_path(dir.path)?)))
     {
@@ -39,7 +38,7 @@ pub(crate) fn move_dirs(node: &Node, lead: &str, new_path: impl Fn(&str) -> Opti
 
 /// The image adds a folder with the id of the node to its variable, so the value must not have that folder.
 fn move_parent(node: &Node, lead: &str, old: &str, new: &str) -> Advice {
-    let (variable, own) = (log_dirs_setting(node), path::file_name(old));
+    let (variable, own) = (node.log_dirs_setting(), path::file_name(old));
     let parent = if path::file_name(new) == own { path::parent(new) } else { new };
     let sentence =
         format!("{lead} set {variable} to {parent}, so that the data directory is {parent}/{own}.");

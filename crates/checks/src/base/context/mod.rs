@@ -18,8 +18,6 @@ use crate::base::settings::Settings;
 use crate::base::wording::container::{Wording, wording};
 use knowledge::kafka::version::VersionSet;
 use model::connections::{self, Connection};
-use model::container_files::stock_image_at;
-use model::inferred::Inferred;
 use model::links::Links;
 use model::{
     Aspect, Client, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model,
@@ -93,7 +91,7 @@ impl<'m> Context<'m> {
     }
 
     pub(crate) fn is_test_data(&self, place: Span) -> bool {
-        Inferred::of(self.model).test_data.contains(&self.sources.origin(place).file)
+        self.model.selection.test_data.contains(&self.sources.origin(place).file)
     }
 
     /// The settings for a finding.
@@ -152,7 +150,7 @@ impl<'m> Context<'m> {
 
     /// The image that a node names, or the one to which its Dockerfile only adds jars and the like.
     pub(crate) fn image_of(&self, node: &Node) -> Option<&'m Text> {
-        stock_image_at(self.model, node.process?).or(self.process_of(node)?.image.as_ref())
+        self.model.stock_image_at(node.process?).or(self.process_of(node)?.image.as_ref())
     }
 
     /// The node that a script or systemd unit starts with its file.

@@ -5,7 +5,7 @@ use std::ops::Deref;
 use crate::base::context::Context;
 use crate::base::platform::operators::id_in_pool;
 use model::change::ClusterChange;
-use model::state::{address_in_files, address_of};
+use model::state::address_of;
 use model::{Cluster, Node, NodeRef};
 use reading::hash::{HashMap, HashSet};
 use reading::state::{Broker, State};
@@ -105,7 +105,7 @@ impl<'m> OneState<'m> {
 
     /// The id of the broker that advertises the same listeners.
     pub(crate) fn id_at_address_of(&self, node: &Node) -> Option<i32> {
-        *self.addresses.get(&address_in_files(node)?)?
+        *self.addresses.get(&node.address_in_files()?)?
     }
 
     /// The id with which a node runs.

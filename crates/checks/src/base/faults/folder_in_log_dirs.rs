@@ -4,7 +4,6 @@ use crate::base::advice::moved_dirs::move_dirs;
 use crate::base::prelude::*;
 use model::storage::dirs::Dir;
 use model::storage::mounts::is_at_or_below;
-use model::storage::volumes::volume_at;
 use reading::container::MountKind;
 
 pub(crate) const HELP: &str = "A broker fails to start if a log directory contains a subdirectory that is not a partition: \"… is \
@@ -118,7 +117,7 @@ fn own_logs(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Finding> {
 /// A volume that is a whole file system with `lost+found` in its root.
 fn whole_volume(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Finding> {
     let disk_at = |path: &str| {
-        let volume = volume_at(cx.model, node, path)?;
+        let volume = cx.model.volume_at(node, path)?;
         (volume.path() == path && is_ext(volume.file_system?.as_str())).then_some(volume)
     };
     let volume = dirs.iter().find_map(|dir| disk_at(dir.path))?;

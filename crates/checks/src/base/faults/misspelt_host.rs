@@ -2,7 +2,6 @@
 
 use crate::base::prelude::*;
 use knowledge::spelling::is_slip;
-use model::connections::default_host;
 
 /// `is_together`: the cluster is in one project. One on several machines may name them much like its services.
 pub(crate) fn judge(
@@ -31,7 +30,7 @@ fn meant<'m>(cx: &OneCluster<'m>, node: &Node, host: Slice<'_>, is_together: boo
     };
     let own = process.into_iter().flat_map(|process| {
         let aliases = process.instance.aliases();
-        aliases.chain(process.instance.container_name()).chain(default_host(cx.model, node))
+        aliases.chain(process.instance.container_name()).chain(cx.model.default_host(node))
     });
     let right = own.map(|name| name.as_str()).chain(["localhost"]).find(|name| is_slip(host, name))?;
 

@@ -2,7 +2,6 @@
 
 use crate::base::platform::operators;
 use crate::base::prelude::*;
-use model::spread::spans_machines;
 use reading::by_name::is_clearly_production;
 use reading::compose::name_from_folder;
 
@@ -29,7 +28,7 @@ impl Purpose {
         if cx.is_production(cluster) {
             return Purpose::Production;
         }
-        if !spans_machines(cx.model, cluster) {
+        if !cx.model.spans_machines(cluster) {
             return Purpose::Trial;
         }
         let is_development = cx.nodes(cluster).any(|node| cx.settings_of(node).development);

@@ -66,7 +66,7 @@ pub(crate) fn may_set_limit(cx: &Context<'_>, client: &Client) -> bool {
         return true;
     }
 
-    let mut doubts = cx.model.doubts(client, Aspect::Settings);
+    let mut doubts = cx.model.doubts_about(client, Aspect::Settings);
     if doubts.any(|doubt| doubt.subject.as_deref().is_none_or(is_message_size_limit)) {
         return true;
     }

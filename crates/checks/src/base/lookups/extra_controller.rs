@@ -11,7 +11,7 @@ pub(crate) fn is_extra<'m>(
     witness: &Node,
     peers: impl Iterator<Item = &'m Node>,
 ) -> bool {
-    let Some(voters) = voters(model, witness).filter(|_| node.is_controller()) else { return false };
+    let Some(voters) = voters(witness).filter(|_| node.is_controller()) else { return false };
     let others = peers.filter(|other| *other != node && other.is_controller());
     let taken: HashSet<i32> = others.filter_map(Node::id).collect();
     voters.iter().all(|(id, host)| taken.contains(id) && !is_at(model, node, host))
@@ -19,13 +19,13 @@ pub(crate) fn is_extra<'m>(
 
 /// The same by its own list and by each known list of its `peers`. Only then is it certain that it has never voted.
 pub(crate) fn is_extra_in_all_lists(model: &Model, node: &Node, peers: &[&Node]) -> bool {
-    let witnesses = peers.iter().copied().filter(|peer| voters(model, peer).is_some());
+    let witnesses = peers.iter().copied().filter(|peer| voters(peer).is_some());
     [node].into_iter().chain(witnesses).all(|witness| is_extra(model, node, witness, peers.iter().copied()))
 }
 
 /// Do its static or initial voters have its id at its own address?
 pub(crate) fn has_own_place(model: &Model, node: &Node) -> bool {
-    let voters = voters(model, node).unwrap_or_default();
+    let voters = voters(node).unwrap_or_default();
     voters.iter().any(|(id, host)| node.id() == Some(*id) && is_at(model, node, host))
 }
 
@@ -40,12 +40,10 @@ fn is_at(model: &Model, node: &Node, host: &str) -> bool {
 }
 
 /// The id and the host of each, if all are known.
-fn voters<'m>(model: &'m Model, node: &'m Node) -> Option<Vec<(i32, &'m str)>> {
+fn voters(node: &Node) -> Option<Vec<(i32, &str)>> {
     match node.voters() {
         Some((_, list)) if list.incomplete || list.is_empty() => None,
         Some((_, list)) => list.iter().map(|voter| voter.id.zip(voter.host())).collect(),
-        None => {
-            initial::entries(model, node)?.iter().map(|one| one.id.zip(one.address.host.known())).collect()
-        }
+        None => initial::entries(node)?.iter().map(|one| one.id.zip(one.address.host.known())).collect(),
     }
 }

@@ -4,7 +4,6 @@ use crate::base::prelude::*;
 use knowledge::kafka::storage_tool::{self, Directory, Fault, Kind, Server, Setting, Stored};
 use knowledge::script::Format;
 use model::Meta;
-use model::quorum::has_static_voters;
 
 /// The releases whose format tool rejects the directories of `node` before the server gets to them.
 pub(crate) fn notices(node: &Node) -> VersionSet {
@@ -27,7 +26,7 @@ pub(crate) fn faults<'n>(node: &'n Node, format: &Format) -> (Vec<(Fault, Versio
     let server = Server {
         roles: node.roles(),
         id: node.id(),
-        has_voters: has_static_voters(node),
+        has_voters: node.has_static_voters(),
         setting: &setting,
         controller_listener: controller_listener(node),
         log_dirs: log_dirs(node).len(),

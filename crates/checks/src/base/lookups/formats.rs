@@ -2,20 +2,14 @@
 
 use crate::base::finding::alike;
 use crate::base::prelude::*;
-use knowledge::script::Format;
-use model::scripted::Scripted;
 
 const ASSUMPTION: &str =
     "kraftlint assumes that the script formats every node that has no format command of its own.";
 
-/// Findings about these must pass through [`name_assumption`].
-pub(crate) fn likely<'m>(model: &'m Model, node: &'m Node) -> &'m [Format] {
-    model::links::initial::likely_formats(model, node)
-}
-
-/// Makes one warning of the findings that rest on the same assumed command.
+/// Makes one warning of the findings that rest on the same assumed command. All findings about [`Node::likely_formats`] must pass
+/// through here.
 pub(crate) fn name_assumption(model: &Model, found: Sink) -> Sink {
-    let is_assumed = |at: &NodeRef| Scripted::of(model, *at).format.is_some();
+    let is_assumed = |at: &NodeRef| model.node(*at).is_some_and(|node| node.scripted.format.is_some());
     let (assumed, mut all): (Sink, Sink) =
         found.into_iter().partition(|finding| finding.nodes.iter().any(is_assumed));
 

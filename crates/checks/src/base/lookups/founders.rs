@@ -4,22 +4,21 @@
 use super::formats;
 use crate::base::prelude::*;
 use model::links::initial;
-use model::quorum::{has_static_voters, may_be_controller};
 
 /// `None` unless the files show how each controller is formatted.
-pub(crate) fn known<'m>(model: &'m Model, nodes: impl Iterator<Item = &'m Node>) -> Option<Vec<&'m Node>> {
+pub(crate) fn known<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option<Vec<&'m Node>> {
     let mut founders = Vec::new();
-    for node in nodes.filter(|node| may_be_controller(node)) {
-        if is_founder(model, node)? {
+    for node in nodes.filter(|node| node.may_be_controller()) {
+        if is_founder(node)? {
             founders.push(node);
         }
     }
     (!founders.is_empty()).then_some(founders)
 }
 
-pub(crate) fn is_founder(model: &Model, node: &Node) -> Option<bool> {
-    let formats = formats::likely(model, node);
-    if formats.is_empty() || has_static_voters(node) != Some(false) || formats::has_open_choice(node) {
+pub(crate) fn is_founder(node: &Node) -> Option<bool> {
+    let formats = node.likely_formats();
+    if formats.is_empty() || node.has_static_voters() != Some(false) || formats::has_open_choice(node) {
         return None;
     }
     if formats.iter().any(|format| format.standalone.is_some()) {
@@ -29,7 +28,7 @@ pub(crate) fn is_founder(model: &Model, node: &Node) -> Option<bool> {
         return Some(false);
     }
     let id = node.id()?;
-    Some(initial::entries(model, node)?.iter().any(|voter| voter.id == Some(id)))
+    Some(initial::entries(node)?.iter().any(|voter| voter.id == Some(id)))
 }
 
 /// The nodes that find the leader: those that know it, and whoever asks a node that has found it. `asks` has a

@@ -23,7 +23,7 @@ impl MinorRelease {
 
     /// `None` for a tag such as `latest`, which does not say what the cluster has run.
     pub(crate) fn of(node: &Node) -> Option<MinorRelease> {
-        if let Some(newer) = model::newer_release(node) {
+        if let Some(newer) = node.newer_release() {
             return Some(MinorRelease::new(newer.major, newer.minor));
         }
         let (major, minor, _) = node.versions.oldest()?.parts();

@@ -1,7 +1,6 @@
 //! Variables of Compose whose values are unknown. Within one start of a project, each of them still has only one value.
 
 use crate::base::prelude::*;
-use model::stage::Stages;
 use model::unknown_variable::UnknownVariable;
 
 /// A value with the name of its variable in place of each hole. `None` if a hole has another cause.
@@ -13,7 +12,7 @@ pub(crate) fn with_variables(model: &Model, value: Slice<'_>) -> Option<String> 
             continue;
         }
         let UnknownVariable { name, folder } =
-            UnknownVariable::used_at(model, value.range(at..at + HOLE.len_utf8()).span())?;
+            model.compose.unknown_variables.get(&value.range(at..at + HOLE.len_utf8()).span())?;
         spelt.push_str(&format!("${{{folder}/{name}}}"));
     }
     Some(spelt)
@@ -36,7 +35,7 @@ fn profiles<'m>(cx: &Context<'m>, node: &Node) -> Vec<&'m str> {
 
 /// Whether a command starts some of the nodes without the others, or services whose names are unknown.
 fn is_started_in_parts(cx: &OneCluster<'_>, project: DeploymentRef) -> bool {
-    let Some(starts) = Stages::of(cx.model).starts.get(&project) else { return false };
+    let Some(starts) = cx.model.compose.stages.starts.get(&project) else { return false };
     starts.all.iter().any(|start| {
         let services = cx.members().filter_map(|node| cx.process_of(node));
         let named = services.filter(|service| start.services.contains(&service.name.to_string())).count();

@@ -1,8 +1,6 @@
 //! Whether the nodes of a cluster are in one project, where names without dots are enough.
 
 use crate::base::prelude::*;
-use model::project_of;
-use model::unused_files::{is_in_one_project, placed_nodes};
 
 /// The projects that the nodes of one kind belong to.
 pub(crate) struct Projects<'m> {
@@ -16,21 +14,21 @@ impl<'m> Projects<'m> {
         cluster: &'m Cluster,
         wanted: impl Fn(&Node) -> bool,
     ) -> Projects<'m> {
-        let mut nodes = placed_nodes(cx.model, cluster).filter(|n| wanted(n));
+        let mut nodes = cx.model.placed_nodes(cluster).filter(|n| wanted(n));
         let first = nodes.next();
-        let second = first.and_then(|a| nodes.find(|b| project_of(a) != project_of(b)));
+        let second = first.and_then(|a| nodes.find(|b| a.project() != b.project()));
         Projects { two: first.zip(second).map(|(a, b)| [a, b]) }
     }
 
     /// A node of another project than `node`'s.
     pub(crate) fn other(&self, node: &Node) -> Option<&'m Node> {
-        self.two.into_iter().flatten().find(|n| project_of(n) != project_of(node))
+        self.two.into_iter().flatten().find(|n| n.project() != node.project())
     }
 }
 
 /// Is the whole cluster in one project, so that a name without dots must be defined there?
 pub(crate) fn in_one_project<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
-    cluster.complete && is_in_one_project(cx.model, cluster)
+    cluster.complete && cx.model.is_in_one_project(cluster)
 }
 
 /// Whether a variable such as `REGISTRY` only reaches a container because the project's `.env` is also its `env_file`.

@@ -3,7 +3,7 @@
 use knowledge::kafka::address::is_loopback;
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::voter::{Voter, Voters};
-use model::quorum::{self, Address, may_be_controller};
+use model::quorum::Address;
 use model::{Model, Node, Resolved, Through};
 use reading::hash::HashSet;
 
@@ -36,7 +36,7 @@ impl<'m> Listed<'m> {
 
 /// Those of the nodes that have a static voter list.
 pub(crate) fn listed<'m>(nodes: impl Iterator<Item = &'m Node>) -> Vec<Listed<'m>> {
-    let listed = nodes.filter(|node| quorum::needs_controllers(node)).filter_map(|node| {
+    let listed = nodes.filter(|node| node.needs_controllers()).filter_map(|node| {
         let (setting, voters) = node.voters()?;
         (!voters.is_empty()).then_some(Listed { node, setting, voters })
     });
@@ -71,7 +71,7 @@ pub(crate) fn is_own_host(model: &Model, node: &Node, host: &str) -> bool {
 
 /// The ids of the voters, if there are controllers here and all of them list the same.
 pub(crate) fn agreed_voters<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option<Vec<i32>> {
-    let controllers = nodes.filter(|node| may_be_controller(node));
+    let controllers = nodes.filter(|node| node.may_be_controller());
     let mut lists = controllers.map(Node::voter_ids);
     let first = lists.next()?;
     lists.all(|ids| ids == first).then_some(first)?
@@ -93,7 +93,7 @@ pub(crate) fn is_listed_as_controller(model: &Model, node: &Node) -> bool {
         ports.iter().any(|listener| [Some(entry.port), Some(inner)].contains(&listener.port()))
     };
 
-    let mut entries = quorum::addresses(node).unwrap_or_default();
+    let mut entries = node.quorum_addresses().unwrap_or_default();
     entries.retain(|entry| entry.id == node.id() || entry.id.is_none() && !is_loopback(&entry.host));
     entries.iter().any(|entry| is_own(entry) && is_at_port(entry))
 }

@@ -8,8 +8,6 @@ use crate::base::prelude::*;
 use crate::base::wording::form::Form;
 use knowledge::kafka::synonyms;
 use knowledge::strimzi;
-use model::admission::is_held_back;
-use model::handling::Handling;
 use model::inputs::Takes;
 
 /// What becomes of a node, the least first.
@@ -80,7 +78,7 @@ impl Update<'_> {
 
     /// Source: the handlers of its roles `kafka_broker` and `kafka_controller`.
     fn with_cp_ansible(&self) -> Applying {
-        if Handling::of(self.model, self.new.at).is_on_hold {
+        if self.new.handling.is_on_hold {
             return Applying::Ignores(Because::SkipsRestarts);
         }
         Applying::Recreates
@@ -90,7 +88,7 @@ impl Update<'_> {
         if self.model.pod(self.new).is_some_and(|pod| pod.waits_for_deletion) {
             return Applying::Ignores(Because::OnDelete);
         }
-        if is_held_back(self.model, self.new) {
+        if self.model.is_held_back(self.new) {
             return Applying::Ignores(Because::Partition);
         }
         self.by_inputs()
@@ -136,7 +134,7 @@ impl Update<'_> {
     /// Source: `kraft/dynamic-quorum/README.md` in confluentinc/confluent-kubernetes-examples.
     fn with_confluents_operator(&self) -> Applying {
         const SERVERS: &str = "controller.quorum.bootstrap.servers";
-        let release = Handling::of(self.model, self.new.at).operator_release.as_deref();
+        let release = self.new.handling.operator_release.as_deref();
         let lists = self.old.settings.get(SERVERS).zip(self.new.settings.get(SERVERS));
         let grows = lists.is_some_and(|(old, new)| new.value.as_str().starts_with(old.value.as_str()));
 

@@ -9,7 +9,7 @@ pub(crate) fn is_named_by_id(model: &Model, node: &Node) -> bool {
 
 /// After a crash, Docker starts the same container again. Kubernetes and Swarm make a new one.
 pub(crate) fn restarts_same_container(model: &Model, node: &Node) -> bool {
-    !model.is_pod(node) && node.process.is_some() && !model::swarm::is_in_swarm(model, node)
+    !model.is_pod(node) && node.process.is_some() && !model.is_in_swarm(node)
 }
 
 /// A container or a service can be stopped by itself. A pod comes back until its whole StatefulSet is scaled down.

@@ -4,9 +4,8 @@ use crate::base::prelude::*;
 use crate::base::wording::form::Form;
 use knowledge::image::LogDirs;
 use model::change::NodeChange;
-use model::project_name::ProjectName;
 use model::storage::disks::{DataDir, Disk};
-use model::storage::keeper::{Keeper, keeper};
+use model::storage::keeper::Keeper;
 use reading::container::MountKind;
 
 /// Nobody takes care to keep a node running if a restart loses its data anyway.
@@ -52,13 +51,12 @@ fn uses_image_volume(model: &Model, node: &Node) -> bool {
     model
         .data_dirs(node)
         .iter()
-        .any(|dir| dir.lasts() && matches!(keeper(node, process, dir.path), Keeper::Image))
+        .any(|dir| dir.lasts() && matches!(node.keeper(process, dir.path), Keeper::Image))
 }
 
 /// The directories that no lasting disk has. A broker's copy of the metadata log is no loss.
 fn dirs_in_container<'m>(model: &'m Model, node: &'m Node) -> Vec<DataDir<'m>> {
-    if image_facts(node).log_dirs == LogDirs::ChosenAtStart
-        || Form::in_revision(model, node) == Form::Workflow
+    if node.image_facts.log_dirs == LogDirs::ChosenAtStart || Form::in_revision(model, node) == Form::Workflow
     {
         return Vec::new();
     }
@@ -78,12 +76,12 @@ fn goes_with_container(model: &Model, node: &Node, dir: &DataDir<'_>) -> bool {
     let loses_unnamed_volumes = match Form::in_revision(model, node) {
         _ if model.is_pod(node) => return true,
         Form::DockerRun => true,
-        _ => model::swarm::is_in_swarm(model, node),
+        _ => model.is_in_swarm(node),
     };
-    match keeper(node, process, dir.path) {
+    match node.keeper(process, dir.path) {
         Keeper::Anonymous | Keeper::Image => loses_unnamed_volumes,
         // An unknown image may declare a volume.
-        Keeper::Container => loses_unnamed_volumes || node.image_known && image_facts(node).is_kafka(),
+        Keeper::Container => loses_unnamed_volumes || node.image_known && node.image_facts.is_kafka(),
         Keeper::Named | Keeper::Other => dir.mount.is_some_and(|mount| mount.kind == MountKind::Tmpfs),
     }
 }
@@ -135,5 +133,5 @@ pub(crate) fn compose_name<'m>(model: &'m Model, node: &Node) -> Option<(Option<
     if Form::in_revision(model, node) != Form::Compose {
         return None;
     }
-    Some((ProjectName::likeliest(model, node), model.process_of(node)?.name.as_str()))
+    Some((model.likeliest_project_name(node), model.process_of(node)?.name.as_str()))
 }

@@ -4,7 +4,7 @@
 
 use crate::base::prelude::*;
 use model::VariantKind;
-use model::deployer::{self, Deployer};
+use model::deployer::Deployer;
 use reading::source::Sources;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub(super) enum Applier<'m> {
 impl<'m> Applier<'m> {
     /// An operator's resources may come from a chart, too.
     pub(super) fn of(model: &'m Model, sources: &'m Sources, node: &Node) -> Applier<'m> {
-        match deployer::of(model, node) {
+        match model.deployer_of(node) {
             Some(Deployer::Flux) => return Applier::Deployer("Flux"),
             Some(Deployer::Argo) => return Applier::Deployer("Argo CD"),
             None => {}
@@ -58,6 +58,6 @@ fn kustomizations<'m>(model: &'m Model, sources: &Sources, node: &Node) -> Vec<&
         by_name::KUSTOMIZATIONS.iter().any(|name| sources.find(&path::child(folder, name)).is_some())
     };
 
-    let targets = deployer::placed(model, node).into_iter().flat_map(|placed| &placed.targets);
+    let targets = model.placement_of(node).into_iter().flat_map(|placed| &placed.targets);
     distinct(targets.map(|target| target.by.path.as_str()).filter(has_one))
 }

@@ -20,9 +20,6 @@ use super::target::{AS_STARTED, ComposeCall, option_words, scale_to_zero};
 use crate::base::context::revision::Revision;
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
-use model::handling::Handling;
-use model::launch::Launch;
-use model::swarm::is_in_swarm;
 use reading::source::Sources;
 
 pub(super) fn word(cx: &Context<'_>, node: NodeRef, step: Apply) -> String {
@@ -46,12 +43,12 @@ pub(super) fn in_revision(
 ) -> String {
     let applier = Applier::of(model, sources, node);
     match Form::in_revision(model, node) {
-        Form::Compose if is_in_swarm(model, node) => with_swarm(&deploy_stack(model, sources, node), step),
+        Form::Compose if model.is_in_swarm(node) => with_swarm(&deploy_stack(model, sources, node), step),
         Form::Compose => with_compose(model, sources, None, node, nodes, step),
         Form::DockerRun | Form::Workflow => with_docker(model, node, step),
         Form::Host => on_hosts(node, step),
         Form::CpAnsible if !matches!(step, Apply::AllAtOnce | Apply::StopNode) => {
-            with_cp_ansible(&["controller", "broker"], Handling::of(model, node.at).is_on_hold)
+            with_cp_ansible(&["controller", "broker"], node.handling.is_on_hold)
         }
         Form::Ansible | Form::CpAnsible => with_ansible(node, step),
         Form::BitnamiValues | Form::Manifests | Form::Overlay | Form::Chart => {
@@ -63,7 +60,7 @@ pub(super) fn in_revision(
 }
 
 pub(super) fn uses_compose(model: &Model, node: &Node) -> bool {
-    Form::in_revision(model, node) == Form::Compose && !is_in_swarm(model, node)
+    Form::in_revision(model, node) == Form::Compose && !model.is_in_swarm(node)
 }
 
 /// The options for Compose, or a blank if they differ between the nodes.
@@ -85,7 +82,7 @@ fn earlier_starts<'m>(running: &'m Revision, model: &Model, nodes: &[&Node]) -> 
 
 /// What a service is known by in both revisions.
 fn project_and_service<'m>(model: &'m Model, node: &Node) -> Option<(&'m str, &'m str)> {
-    Some((&Launch::of(model, node)?.key, model.process(node.process?)?.name.as_str()))
+    Some((&model.launch_of(node)?.key, model.process(node.process?)?.name.as_str()))
 }
 
 /// `docker compose restart` would keep the old settings.

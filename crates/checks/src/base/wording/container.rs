@@ -105,7 +105,7 @@ pub(crate) fn wording(platform: &Platform) -> &'static Wording {
     match platform {
         Platform::Compose => &COMPOSE,
         Platform::Host => &HOST,
-        Platform::Workflow => &WORKFLOW,
+        Platform::GitHubJob | Platform::GitLabJob => &WORKFLOW,
         Platform::DockerRun | Platform::Ansible | Platform::Dockerfile => &DOCKER_RUN,
         Platform::Kubernetes(_) => &KUBERNETES,
     }

@@ -49,7 +49,7 @@ impl Form {
         match model.platform(node.process) {
             Platform::Compose => Form::Compose,
             Platform::DockerRun | Platform::Dockerfile => Form::DockerRun,
-            Platform::Workflow => Form::Workflow,
+            Platform::GitHubJob | Platform::GitLabJob => Form::Workflow,
             Platform::Ansible => Form::Ansible,
             Platform::Host => Form::Host,
             Platform::Kubernetes(_) => Form::Manifests,

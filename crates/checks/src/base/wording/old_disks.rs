@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use super::form::Form;
 use crate::base::prelude::*;
-use model::admission::is_held_back;
 
 /// Says so if they are deleted when the node's workload is.
 pub(crate) fn deleted_with_workload(model: &Model, node: &Node) -> Option<&'static str> {
@@ -63,7 +62,7 @@ pub(crate) fn retain_claims<'m>(model: &Model, nodes: impl IntoIterator<Item = &
 pub(crate) fn lift_partition<'m>(model: &Model, nodes: impl IntoIterator<Item = &'m Node>) -> Option<String> {
     let sentence = "Set rollingUpdate.partition to 0 in the new files, or pods with a lower ordinal restart with \
          their old settings.";
-    nodes.into_iter().any(|node| is_held_back(model, node)).then(|| sentence.to_owned())
+    nodes.into_iter().any(|node| model.is_held_back(node)).then(|| sentence.to_owned())
 }
 
 /// Where the data is if the files do not say that it is deleted.

@@ -8,14 +8,11 @@ use crate::base::changes::view::Pair;
 use crate::base::english::sentence;
 use crate::base::prelude::*;
 use knowledge::image::LogDirs;
-use model::project_name::ProjectName;
-use model::storage::dirs::log_dirs_setting;
 use model::storage::disks::{DataDir, Disk};
-use model::storage::locate::{dir_at, has_guessed_name, on_host};
 
 /// The edits that lead the later node to `from` again. Their first sentence starts with `lead`, which may be empty.
 pub(crate) fn keep(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, lead: &str) -> Advice {
-    let now = dir_at(cx.model, pair.new, from.path);
+    let now = cx.model.dir_at(pair.new, from.path);
     if from.is_same(&now) == Some(true) {
         return old_paths(cx, pair, &sentence(lead, "to keep the old directory,"));
     }
@@ -42,8 +39,8 @@ fn old_paths(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, lead: &str) -> Adv
 
     let mut values = Vec::new();
     if list(&was) != list(&is) {
-        if image_facts(new).log_dirs == LogDirs::Overwritten && new.entry.is_some() {
-            return format!("{lead} set {} to {}.", log_dirs_setting(new), list(&was)).into();
+        if new.image_facts.log_dirs == LogDirs::Overwritten && new.entry.is_some() {
+            return format!("{lead} set {} to {}.", new.log_dirs_setting(), list(&was)).into();
         }
         values.push(("log.dirs", list(&was)));
     }
@@ -84,9 +81,9 @@ fn old_mount(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, now: &DataD
     let (mount, is_compose) = (from.mount?, Form::of(cx, pair.new) == Form::Compose);
     let target = mount.path();
     let is_mounted = matches!(now.disk, Disk::Volume(_)) && from.inside == now.inside;
-    let is_guess = has_guessed_name(&cx.before.model, pair.old, from);
+    let is_guess = cx.before.model.has_guessed_name(pair.old, from);
     // Ansible's compose files name their volumes in the same way.
-    let is_declared = ProjectName::of(cx.model, pair.new).is_some();
+    let is_declared = cx.model.project_name(pair.new).is_some();
     Some(match (&mount.source, &from.disk) {
         (MountSource::Volume(key), _)
             if (is_guess || from.has_unknown_part()) && only_leaves_key(cx, pair, key, now) =>
@@ -147,7 +144,7 @@ fn keep_names(cx: &OneChange<'_>, pair: Pair<'_>, old_claim: &str, new_claim: &s
 
 /// `dir` for advice, which has no guessed name.
 pub(crate) fn without_guess(model: &Model, node: &Node, dir: &DataDir<'_>) -> String {
-    match dir.mount.filter(|_| has_guessed_name(model, node, dir)) {
+    match dir.mount.filter(|_| model.has_guessed_name(node, dir)) {
         Some(mount) => {
             let disk = Disk::Volume(format!("that its container has at {}", mount.path()));
             DataDir { disk, ..dir.clone() }.to_string()
@@ -158,7 +155,7 @@ pub(crate) fn without_guess(model: &Model, node: &Node, dir: &DataDir<'_>) -> St
 
 /// Does the project stay as it is, so that the old `key` leads to the old volume whatever that is called?
 fn only_leaves_key(cx: &OneChange<'_>, pair: Pair<'_>, key: &Text, now: &DataDir<'_>) -> bool {
-    let projects = ProjectName::of(&cx.before.model, pair.old).zip(ProjectName::of(cx.model, pair.new));
+    let projects = cx.before.model.project_name(pair.old).zip(cx.model.project_name(pair.new));
     let has_key = matches!(now.mount.map(|mount| &mount.source), Some(MountSource::Volume(own)) if own.as_str() == key.as_str());
     let written_name = |model: &Model, node: &Node| {
         Some(model.spell_out(model.deployment_of(node.process)?.unknown_name.as_ref()?))
@@ -187,7 +184,7 @@ fn relative_mount(
     found: &str,
     target: &str,
 ) -> Option<String> {
-    if let Some(folder) = on_host(&cx.before.model, pair.old, written, Some(found)) {
+    if let Some(folder) = cx.before.model.path_on_host(pair.old, written, Some(found)) {
         return Some(format!("mount the old folder: `{folder}:{target}`."));
     }
 

@@ -12,9 +12,7 @@ use crate::base::context::revision::Revision;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
 use model::storage::disks::DataDir;
-use model::storage::keeper::{Keeper, keeper};
-use model::storage::locate::dir_at;
-use model::swarm::is_in_swarm;
+use model::storage::keeper::Keeper;
 
 /// A partition folder proves nothing: a node that never served has them too, with empty segments.
 const WITH_MESSAGES: &str = "-name '*.log' -size +0 ! -path '*/__cluster_metadata-0/*'";
@@ -59,7 +57,7 @@ pub(crate) fn read_ids_in(before: &Revision, old: &Node, dir: &DataDir<'_>) -> O
 
 /// The path of `dir` as a word for a shell, if that path leads the `old` node to the same files.
 fn visible_path(before: &Revision, old: &Node, dir: &DataDir<'_>) -> Option<String> {
-    let is_visible = dir_at(&before.model, old, dir.path).is_same(dir) == Some(true);
+    let is_visible = before.model.dir_at(old, dir.path).is_same(dir) == Some(true);
     path_as_word(dir.path).filter(|_| is_visible)
 }
 
@@ -138,8 +136,7 @@ impl<'m> Access<'m> {
         let Some(process) = before.model.process_of(node) else {
             return Some(Access { dirs, metadata_dir, container: None });
         };
-        if all.iter().any(|dir| matches!(keeper(node, process, dir.path), Keeper::Container | Keeper::Other))
-        {
+        if all.iter().any(|dir| matches!(node.keeper(process, dir.path), Keeper::Container | Keeper::Other)) {
             return None;
         }
         Some(Access { dirs, metadata_dir, container: Some(Container::of_node(before, node, process)?) })
@@ -173,7 +170,7 @@ impl<'m> Access<'m> {
 impl<'m> Container<'m> {
     pub(super) fn of_node(before: &Revision, node: &Node, process: &'m Process) -> Option<Container<'m>> {
         let model = &before.model;
-        if model.is_pod(node) || is_in_swarm(model, node) || model.copies(node) != Some(1) {
+        if model.is_pod(node) || model.is_in_swarm(node) || model.copies(node) != Some(1) {
             return None;
         }
         let plain = |name: &'m Text| name.known().filter(|name| argument(name, "") == *name);

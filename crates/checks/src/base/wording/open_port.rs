@@ -12,7 +12,9 @@ pub(super) fn word(cx: &Context<'_>, port: &PortToOpen) -> Vec<HelpPart> {
 
     // What starts the container decides, not the form: a play may write a compose file.
     let action = match cx.model.platform(node.process) {
-        Platform::Compose | Platform::Workflow => format!("Add \"{mapping}\" to the `ports` of the service"),
+        Platform::Compose | Platform::GitHubJob | Platform::GitLabJob => {
+            format!("Add \"{mapping}\" to the `ports` of the service")
+        }
         Platform::DockerRun | Platform::Dockerfile => format!("Start the container with `-p {mapping}`"),
         Platform::Ansible => format!("In the task that starts the container, publish \"{mapping}\""),
         Platform::Kubernetes(_) => {
@@ -33,9 +35,11 @@ pub(super) fn word(cx: &Context<'_>, port: &PortToOpen) -> Vec<HelpPart> {
 pub(crate) fn shared_network(cx: &Context<'_>, node: &Node) -> Option<&'static str> {
     match cx.model.platform(node.process) {
         Platform::Compose => Some("a Compose network"),
-        Platform::DockerRun | Platform::Dockerfile | Platform::Workflow | Platform::Ansible => {
-            Some("a Docker network")
-        }
+        Platform::DockerRun
+        | Platform::Dockerfile
+        | Platform::GitHubJob
+        | Platform::GitLabJob
+        | Platform::Ansible => Some("a Docker network"),
         Platform::Kubernetes(_) | Platform::Host => None,
     }
 }

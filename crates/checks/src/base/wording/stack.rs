@@ -5,14 +5,13 @@ use super::start_variables::{NodeStarts, StartVariables};
 use super::target::seen_from;
 use crate::base::prelude::*;
 use model::launch::StackDeploy;
-use model::swarm::deploy_command;
 use reading::source::Sources;
 
 pub(super) const STOP_SERVICE: &str = "`docker service scale STACK_SERVICE=0`";
 
 /// How to deploy the stack of `node`, as the part of a sentence that begins with a verb.
 pub(super) fn deploy_stack(model: &Model, sources: &Sources, node: &Node) -> String {
-    let known = node.process.and_then(|at| deploy_command(model, at.deployment));
+    let known = node.process.and_then(|at| model.stack_deploy(at.deployment));
     if let Some(command) = known.filter(|command| command.needs_script) {
         return format!("deploy the stack as {} does", place_of(sources, command));
     }

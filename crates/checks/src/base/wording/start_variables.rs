@@ -56,7 +56,10 @@ impl<'m> NodeStarts<'m> {
         {
             let count = starts.len();
             starts.extend(
-                StartEnvironment::all(model, at.deployment)
+                model
+                    .deployments
+                    .get(at.deployment)
+                    .map_or(&[][..], |project| &project.start_environments)
                     .iter()
                     .filter(|start| starts_service(start, service)),
             );

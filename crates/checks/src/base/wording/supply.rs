@@ -6,7 +6,7 @@ use super::form::Form;
 use crate::base::diagnostic::supply::{NodeFiles, Step};
 use crate::base::platform::operators::operator_chooses_image;
 use crate::base::prelude::*;
-use model::{Lack, is_finished};
+use model::Lack;
 use reading::compose::Problem;
 use reading::container::{DOES_NOT_EXIST, UNFILLED_TEMPLATE};
 use reading::jinja;
@@ -49,7 +49,7 @@ pub(crate) fn at(cx: &Context<'_>, place: Span, supply: Supply) -> Supply {
 
 /// For a setting with a hole.
 pub(crate) fn value(cx: &Context<'_>, node: &Node, setting: &Setting) -> Supply {
-    if is_finished(cx.model, node) {
+    if node.is_finished {
         return "Write the value into the node's file in kraftlint-nodes.".into();
     }
     if lacks_only_variables(cx, node, &setting.value) {

@@ -4,11 +4,6 @@ use super::command::{kubectl, object_name, path_or};
 use super::start_variables::{NodeStarts, StartVariables};
 use crate::base::platform::rolling::workload;
 use crate::base::prelude::*;
-use model::deployer;
-use model::inferred::Inferred;
-use model::launch::Launch;
-use model::project_name::ProjectName;
-use model::stage::{Stage, Stages};
 use reading::compose::{self, Basis};
 use reading::source::Sources;
 
@@ -38,11 +33,11 @@ impl ComposeCall {
 /// project. Each has a space before it.
 pub(super) fn option_words(model: &Model, sources: &Sources, node: &Node) -> Option<String> {
     // No command is known for it, and one without the variables of the others may move their data.
-    if Stage::of(model, node).is_some_and(|stage| stage.basis == Basis::Plain) {
+    if model.stage_of(node.process).is_some_and(|stage| stage.basis == Basis::Plain) {
         return None;
     }
     let project = model.deployment_of(node.process)?;
-    let options = match ProjectName::of(model, node).and_then(|name| name.site.as_ref()) {
+    let options = match model.project_name(node).and_then(|name| name.site.as_ref()) {
         Some(site) => site.options.clone(),
         None => compose_options(model, sources, project, node, Some(&project.folder)),
     };
@@ -83,10 +78,10 @@ pub(super) fn compose_options(
         None => Vec::from_iter(project.env_files.iter().map(name)),
     };
 
-    let started = Launch::of(model, node).map(|launch| launch.options.clone()).unwrap_or_default();
+    let started = model.launch_of(node).map(|launch| launch.options.clone()).unwrap_or_default();
     let mut options = Vec::from_iter(started.name.map(|name| ("-p", name)));
     // Without `-f`, the override file or `COMPOSE_FILE` may start another stage.
-    let has_choice = Stage::of(model, node).is_some()
+    let has_choice = model.stage_of(node.process).is_some()
         || directory.is_some()
         || NodeStarts::new(model, sources, &[node]).name_files();
     if has_choice || !files.iter().all(|name| compose::is_default_file(name)) {
@@ -109,7 +104,7 @@ pub(super) fn compose_options(
 /// The start whose files a command gets. A project may stand for several, and nobody runs all of their files at once.
 fn start_of<'m>(model: &'m Model, node: &Node) -> Option<&'m compose::Start> {
     let (project, service) = (model.deployment_of(node.process)?, model.process_of(node)?);
-    let starts = Stages::of(model).starts.get(&node.process?.deployment)?;
+    let starts = model.compose.stages.starts.get(&node.process?.deployment)?;
     let is_included = !project.files.contains(&service.file);
     let with_node = starts.all.iter().filter(|start| is_included || start.files.contains(&service.file));
     with_node
@@ -135,7 +130,7 @@ pub(super) fn workload_argument(model: &Model, node: &Node) -> Option<String> {
 /// The name of an object that is deployed with `node`. A guessed name of its release becomes a blank.
 pub(super) fn name_beside(model: &Model, node: &Node, name: &str) -> String {
     let maker = model.deployment_of(node.process).and_then(Deployment::maker);
-    let release = maker.and_then(|maker| Inferred::of(model).guessed_releases.get(maker));
+    let release = maker.and_then(|maker| model.chart_notes.guessed_releases.get(maker));
     match release.and_then(|release| name.strip_prefix(release)) {
         Some(rest) if rest.is_empty() || rest.starts_with('-') => object_name(&format!("PREFIX{rest}")),
         _ => object_name(name),
@@ -155,7 +150,7 @@ pub(super) fn scale_to_zero(model: &Model, nodes: &[&Node]) -> String {
 
 /// The namespace of a pod, if the files decide it.
 pub(super) fn namespace<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
-    if let Some([only]) = deployer::placed(model, node).map(|placed| placed.targets.as_slice())
+    if let Some([only]) = model.placement_of(node).map(|placed| placed.targets.as_slice())
         && let Some(namespace) = &only.namespace
     {
         return namespace.known();

@@ -8,7 +8,6 @@ use crate::base::finding::task::{Shell, ToolRun};
 use crate::base::lookups::inherited_ports::{VARIABLES, opener};
 use crate::base::prelude::*;
 use model::Operator;
-use model::inferred::Inferred;
 
 const HEAP: &str = "KAFKA_HEAP_OPTS";
 
@@ -90,7 +89,7 @@ impl Tools {
 }
 
 fn shell(model: &Model, node: &Node) -> Shell {
-    if image_facts(node).is_native {
+    if node.image_facts.is_native {
         Shell::Beside(node.to_string())
     } else if model.is_pod(node) {
         Shell::Pod
@@ -105,12 +104,10 @@ fn folder<'m>(model: &'m Model, form: Form, node: &'m Node) -> &'m str {
     if form == Form::Strimzi {
         return "/opt/kafka/bin/";
     }
-    if let Some(folder) = image_facts(node).tools.folder {
+    if let Some(folder) = node.image_facts.tools.folder {
         return folder;
     }
-    if let Some(folder) =
-        node.host.as_ref().and_then(|host| Inferred::of(model).tool_folders.get(&host.folder))
-    {
+    if let Some(folder) = node.host.as_ref().and_then(|host| model.hosts.tool_folders.get(&host.folder)) {
         return folder;
     }
 
@@ -123,7 +120,7 @@ fn folder<'m>(model: &'m Model, form: Form, node: &'m Node) -> &'m str {
 fn suffix(form: Form, node: &Node) -> &'static str {
     let is_confluents = matches!(form, Form::CpAnsible | Form::ConfluentOperator)
         || matches!(start_script(node), Some((_, "")));
-    if is_confluents { "" } else { image_facts(node).tools.suffix }
+    if is_confluents { "" } else { node.image_facts.tools.suffix }
 }
 
 /// The folder and the suffix of the script that starts Kafka. The tools have the same.

@@ -3,8 +3,6 @@
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use model::connections::audience::Audience;
-use model::container_files::keeps_settings;
-use model::project_of;
 
 /// A broker that advertises a certain address.
 struct Advertiser<'m> {
@@ -70,7 +68,7 @@ fn comparable<'a, 'm>(
     if !has_one_port || !address::is_loopback(host) {
         return vec![all];
     }
-    let projects = all.chunk_by(|a, b| a.node.process.is_some() && project_of(a.node) == project_of(b.node));
+    let projects = all.chunk_by(|a, b| a.node.process.is_some() && a.node.project() == b.node.project());
     projects.filter(|project| project.iter().any(|one| leads_to(cx, one, host, port))).collect()
 }
 
@@ -79,7 +77,7 @@ fn are_rivals(cx: &Context<'_>, a: &Advertiser<'_>, b: &Advertiser<'_>, host: &s
     // Files with the same id are versions of one node, or KL101 reports them.
     let ids = a.node.id().zip(b.node.id());
     // Pods are different nodes, whichever ids they get.
-    let are_pods = a.node != b.node && keeps_settings(a.node) && cx.model.are_siblings(a.node, b.node);
+    let are_pods = a.node != b.node && a.node.keeps_settings() && cx.model.are_siblings(a.node, b.node);
     if ids.map_or(!are_pods, |(a, b)| a == b) || !cx.model.together(a.node, b.node) {
         return false;
     }
@@ -94,7 +92,7 @@ fn are_rivals(cx: &Context<'_>, a: &Advertiser<'_>, b: &Advertiser<'_>, host: &s
     }
     // On different hosts, localhost is a different address. On the same one, somebody must be able to use it.
     let is_used = leads_to(cx, a, host, port) || leads_to(cx, b, host, port);
-    a.node.process.is_some() && project_of(a.node) == project_of(b.node) && is_used
+    a.node.process.is_some() && a.node.project() == b.node.project() && is_used
 }
 
 /// Is this the broker that answers at the address?
@@ -112,7 +110,7 @@ fn leads_to(cx: &Context<'_>, broker: &Advertiser<'_>, host: &str, port: u16) ->
 
 /// `shared`: for each shared address, the brokers that advertise it.
 fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Finding> {
-    let is_between = |a: &&Advertiser<'_>| is_between_brokers(a.node, a.advertised.listener.name);
+    let is_between = |a: &&Advertiser<'_>| a.node.is_between_brokers(a.advertised.listener.name);
     let between = shared.iter().find(|rivals| rivals.iter().any(is_between));
     let rivals = between.or(shared.first())?;
     // One of them has the right address. Point at the first of the others.

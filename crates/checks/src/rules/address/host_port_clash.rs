@@ -101,8 +101,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
                     continue;
                 }
                 // Swarm may put each service on another machine, which then has the port to itself.
-                let is_apart =
-                    |port: &&Port| model::swarm::evidence(cx.model, at).is_some() && is_in_host_mode(port);
+                let is_apart = |port: &&Port| cx.model.swarm_evidence(at).is_some() && is_in_host_mode(port);
                 for port in process.instance.ports.iter().filter(|port| !is_apart(port)) {
                     publishes(&mut ports, port, who, leads.is_none());
                 }

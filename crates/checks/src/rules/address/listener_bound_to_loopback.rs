@@ -31,7 +31,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             continue;
         }
         for listener in node.broker_listeners().unwrap_or_default().iter().filter(|l| bound(l)) {
-            let between = is_between_brokers(node, listener.name);
+            let between = node.is_between_brokers(listener.name);
             let link = cx.links.to_broker(node).filter(|link| between && link.barrier().is_some());
             let peer = link.map(|link| link.from).filter(|peer| *peer != node);
             let unbound = format!("{}://:{}", listener.name, listener.port_text);

@@ -6,7 +6,6 @@
 use crate::base::lookups::outliers::outlier::may_be_one_host;
 use crate::base::prelude::*;
 use model::links::Peers;
-use model::machine;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let sends = VersionSet::since((3, 9, 0));
@@ -71,7 +70,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// A node that looks for the `controller` at another host than its own. That proves nothing: one machine may have both names.
 fn with_other_address<'m>(cx: &OneCluster<'m>, controller: &Node) -> Option<&'m Node> {
     for link in cx.links.listed.iter().filter(|link| link.to == Some(controller)) {
-        let (Some(own), Some(asked)) = (machine::address(link.from), link.asked.host()) else { continue };
+        let (Some(own), Some(asked)) = (link.from.machine_address(), link.asked.host()) else { continue };
         let is_other = !address::stays_on_machine(asked)
             && !own.eq_ignore_ascii_case(asked)
             && !may_be_one_host(own, asked);

@@ -1,7 +1,6 @@
 //! KL221: a template or script for several machines that advertises `localhost` between the brokers.
 
 use crate::base::prelude::*;
-use model::spread::is_on_unlisted_hosts;
 
 /// The finding for a listener between the brokers that advertises loopback, if the node stands for several machines.
 pub(super) fn on_each_machine(cx: &Context<'_>, node: &Node, listener: Listener<'_>) -> Option<Finding> {
@@ -19,8 +18,8 @@ pub(super) fn on_each_machine(cx: &Context<'_>, node: &Node, listener: Listener<
 fn quorum_of_machines<'m>(cx: &Context<'_>, node: &'m Node, listener: Listener<'_>) -> Option<Slice<'m>> {
     let is_for_several = node.is_for_each_voter()
         || node.quorum_of_group.is_some()
-        || is_on_unlisted_hosts(cx.model, node) && is_written_out(cx, node, listener.host);
-    is_for_several.then_some(model::quorum::list(node)?.slice().trim())
+        || cx.model.is_on_unlisted_hosts(node) && is_written_out(cx, node, listener.host);
+    is_for_several.then_some(node.quorum_list()?.slice().trim())
 }
 
 /// Whether the template itself has this host. The inventory, which is missing, may replace the default of a variable.

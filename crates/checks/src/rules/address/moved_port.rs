@@ -4,8 +4,6 @@
 use super::sent_astray::Callers;
 use crate::base::advice::listener_plan::second_listener;
 use crate::base::prelude::*;
-use model::links::is_forwarded;
-use model::port_variables::to_broker;
 
 pub(super) fn judge<'m>(
     cx: &Context<'m>,
@@ -17,7 +15,7 @@ pub(super) fn judge<'m>(
     let is_only = node.broker_listeners().is_some_and(|all| all.len() == 1);
     if !is_only
         || node.stack != Stack::Container
-        || !matches!(to_broker(cx.model, node, listener.port()?), Through::No)
+        || !matches!(cx.model.through_to_broker(node, listener.port()?), Through::No)
     {
         return None;
     }
@@ -40,7 +38,7 @@ pub(super) fn judge<'m>(
             finding.related_value(caller.asked, format!("{} connects to this port", caller_of(caller)))
         }
         // The host may get there through a proxy.
-        None if is_forwarded(cx.model, node, listener.port()?) => finding.severity(Severity::Info),
+        None if cx.model.is_forwarded(node, listener.port()?) => finding.severity(Severity::Info),
         None => finding.hiding_nothing(),
     })
 }

@@ -3,7 +3,6 @@
 use crate::base::advice::{new_lines, port_entries};
 use crate::base::prelude::*;
 use model::is_local;
-use model::port_variables::may_forward;
 
 /// Says how to publish the container's port `target` as `port`. If that `is_for_host` alone, a loopback address stays.
 pub(super) fn how_to_publish(
@@ -52,7 +51,7 @@ pub(super) fn publish(
     is_for_host: bool,
     finding: Finding,
 ) -> Finding {
-    let is_taken = node.process.is_none_or(|at| may_forward(cx.model, at.deployment, port));
+    let is_taken = node.process.is_none_or(|at| cx.model.may_forward(at.deployment, port));
     if is_taken {
         return finding;
     }

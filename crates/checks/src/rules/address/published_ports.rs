@@ -2,9 +2,7 @@
 
 use crate::base::lookups::projects::in_one_project;
 use crate::base::prelude::*;
-use model::container_files::stock_image;
 use model::is_local;
-use model::swarm::{deploy_command, may_be_in_swarm};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let meet = meet_inside(cx, cx.cluster);
@@ -50,9 +48,9 @@ fn covers(entry: &[Port], listener: &Listener<'_>) -> bool {
 fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[Port]) -> Option<Finding> {
     let port = entry.first().filter(|p| p.protocol == "tcp")?;
     let target = port.target.start;
-    let plain = image_facts(node).opens_only_kafkas_ports;
+    let plain = node.image_facts.opens_only_kafkas_ports;
     if !plain
-        || stock_image(cx.model, node).is_none()
+        || cx.model.stock_image(node).is_none()
         || node.incomplete.is_some()
         || !cx.model.alone_in_stack(node)
     {
@@ -150,7 +148,7 @@ fn meet_inside(cx: &OneCluster<'_>, cluster: &Cluster) -> bool {
 fn exposed_controller_listener<'m>(cx: &Context<'_>, node: &'m Node, entry: &[Port]) -> Option<Listener<'m>> {
     let port = entry.first().filter(|p| p.protocol == "tcp")?;
     // Swarm ignores the address, also in a file that Compose starts as well.
-    let is_stack = node.process.is_some_and(|at| deploy_command(cx.model, at.deployment).is_some());
+    let is_stack = node.process.is_some_and(|at| cx.model.stack_deploy(at.deployment).is_some());
     if !node.is_controller() || !is_stack && (is_local(port) || port.host_ip_unknown) {
         return None;
     }
@@ -165,7 +163,7 @@ fn overexposed(cx: &Context<'_>, node: &Node, entry: &[Port]) -> Option<Finding>
         "{} publishes its controller port {number}, although all nodes already share a network",
         node.title()
     );
-    let advice = if may_be_in_swarm(cx.model, node) {
+    let advice = if cx.model.may_be_in_swarm(node) {
         "Remove this port mapping: Swarm publishes it on all addresses, even with the prefix `127.0.0.1:`."
     } else {
         "Remove this port mapping, or prefix it with `127.0.0.1:` to keep it local."

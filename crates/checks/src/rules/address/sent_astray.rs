@@ -3,7 +3,7 @@
 use super::for_others;
 use crate::base::finding::Caller;
 use crate::base::prelude::*;
-use model::connections::{Onward, Place, default_host};
+use model::connections::{Onward, Place};
 
 const ONLY_FIRST: &str =
     "Clients switch to the advertised address after their first connection, and then fail.";
@@ -231,7 +231,7 @@ impl<'c, 'm> Callers<'c, 'm> {
 
         if let Place::Container(at) = caller.place
             && onward == Onward::Itself
-            && let Some(service) = default_host(cx.model, broker).and_then(Text::known)
+            && let Some(service) = cx.model.default_host(broker).and_then(Text::known)
             && cx.model.resolve_from(Some(at), service) == Resolved::Node(broker)
             && let Some((lines, fix)) = for_others::advice(cx, broker, advertised, service)
         {

@@ -2,7 +2,7 @@
 
 use crate::base::advice::assignments::Assignments;
 use crate::base::prelude::*;
-use model::connections::{Answer, way_in};
+use model::connections::Answer;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let start = out.len();
@@ -40,7 +40,7 @@ fn lacking<'m>(node: &'m Node, listener: &Listener<'_>) -> Option<&'m Setting> {
         && !advertised.is_empty()
         && matches!(node.lookup("advertised.listeners"), Lookup::Set(_));
     // Kafka refuses to start without the one between brokers.
-    let is_optional = !is_between_brokers(node, listener.name);
+    let is_optional = !node.is_between_brokers(listener.name);
     (is_whole && is_optional && advertised.iter().all(|a| a.name != listener.name)).then_some(setting)
 }
 
@@ -86,7 +86,7 @@ fn published(cx: &OneNode<'_>, out: &mut Sink) {
     for listener in node.broker_listeners().unwrap_or_default() {
         let Some(setting) = lacking(node, &listener) else { continue };
         let Some(number) = listener.port() else { continue };
-        let Some(way) = way_in(cx.model, node, number) else { continue };
+        let Some(way) = cx.model.way_in(node, number) else { continue };
 
         let outside = format!("{}:{}", way.host.unwrap_or("<host>"), way.port);
         let name = listener.name;

@@ -4,7 +4,6 @@ use std::net::Ipv4Addr;
 
 use crate::base::faults::foreign_address::finding;
 use crate::base::prelude::*;
-use model::swarm::has_virtual_address;
 use reading::compose::Network;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -117,7 +116,7 @@ pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
 fn is_virtual_address(model: &Model, node: &Node, process: &Process, host: &str) -> bool {
     let is_other_name = |own: &Text| own.known().is_some_and(|own| own.split('.').next() != Some(host));
     process.name.as_str() == host
-        && has_virtual_address(model, node)
+        && model.has_virtual_address(node)
         && process.instance.hostname().is_none_or(is_other_name)
 }
 

@@ -6,7 +6,6 @@ use crate::base::changes::view::Pair;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
 use crate::base::wording::old_disks;
-use model::unused_files::may_be_unused;
 
 const MAY_BE_UNUSED: &str = "If no node ran with its file, there is nothing to do: only accept this finding, with the \
     `--add-ignore` command below.";
@@ -65,7 +64,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
         let brokers = removal.brokers.clone();
         let mut finding =
             what_is_left::weigh(with_help(cx, removal, old, survivor, &others), cx, &brokers, survivor);
-        if may_be_unused(&cx.before.model, old) {
+        if cx.before.model.may_be_unused(old) {
             finding.advice.insert(0, MAY_BE_UNUSED.into());
         }
         out.push(finding);

@@ -3,7 +3,6 @@
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::base::wording::old_place::without_guess;
-use model::storage::dirs::log_dirs_setting;
 use model::storage::disks::{DataDir, Disk};
 use model::storage::mounts::is_at_or_below;
 
@@ -15,7 +14,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 
 pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let Pair { old, new } = pair;
-    if image_facts(old) == image_facts(new) {
+    if old.image_facts == new.image_facts {
         return None;
     }
 
@@ -26,7 +25,7 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let (mut faults, mut edits) = (Vec::new(), Vec::new());
     if data_path != to.path {
         faults.push(format!("the old data is in its subdirectory {data_path}, not in {}", to.path));
-        edits.push(format!("Set {} to {data_path}.", log_dirs_setting(new)));
+        edits.push(format!("Set {} to {data_path}.", new.log_dirs_setting()));
     }
     if let (Some(was), Some(is)) = (user(&cx.before.model, old), user(cx.model, new))
         && was != is
@@ -88,6 +87,6 @@ fn user(model: &Model, node: &Node) -> Option<u32> {
 
     match &process.user {
         Some(user_and_group) => user_and_group.known()?.split(':').next()?.trim().parse().ok(),
-        None => image_facts(node).data.map(|data| data.user),
+        None => node.image_facts.data.map(|data| data.user),
     }
 }

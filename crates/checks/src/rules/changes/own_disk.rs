@@ -8,7 +8,7 @@ use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::platform::rolling::{compose_name, is_erased_by_restart, leaves_container_data};
 use crate::base::prelude::*;
 use model::storage::disks::DataDir;
-use model::storage::keeper::{Keeper, keeper};
+use model::storage::keeper::Keeper;
 use reading::source::Sources;
 
 /// What the `meta.properties` of a node says.
@@ -36,7 +36,7 @@ pub(super) fn unnamed_volume<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'m>
     }
 
     let is_unnamed = |model: &Model, node: &Node, path: &str| {
-        let keeper = model.process_of(node).map(|process| keeper(node, process, path));
+        let keeper = model.process_of(node).map(|process| node.keeper(process, path));
         matches!(keeper, Some(Keeper::Anonymous | Keeper::Image))
     };
     let mut dirs = cx.model.data_dirs(new).into_iter();

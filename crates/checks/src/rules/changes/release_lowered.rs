@@ -7,7 +7,6 @@ use crate::base::lookups::minor_release::MinorRelease;
 use crate::base::prelude::*;
 use crate::base::wording::downgrade;
 use crate::rules::state::features::{fitting_version, place_of_release, restarts, too_old};
-use model::describe_release;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     // A node without data of its own gets the features from the others.
@@ -22,7 +21,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 /// The cluster may have been upgraded by hand, so any restart can bring an older release back.
 fn lacks_feature(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Found<String>> {
     let finding = too_old(Code::KL960, cx.state()?, new)?;
-    restarts(cx, old, new).then(|| Found { was: describe_release(new), finding })
+    restarts(cx, old, new).then(|| Found { was: new.describe_release(), finding })
 }
 
 fn lowered(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<String>> {
@@ -42,7 +41,7 @@ fn lowered(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<String>> {
         "Only downgrade if the finalized metadata.version is {major}.{minor} or lower. It can rarely be lowered."
     );
 
-    let (was, is) = (describe_release(old), describe_release(new));
+    let (was, is) = (old.describe_release(), new.describe_release());
     let message = format!("the release changes from Kafka {was} to the older {is}");
     let finding = Finding::new(Code::KL960, place_of_release(new), message)
         .label(format!("was {was}"))

@@ -9,7 +9,7 @@ use super::quorum::static_voters;
 use crate::base::changes::view::Pair;
 use crate::base::diagnostic::Code::*;
 use crate::base::lookups::dynamic_quorum::bootstrap_servers;
-use crate::base::lookups::{formats, founders};
+use crate::base::lookups::founders;
 use crate::base::prelude::*;
 
 /// The findings that say that nodes are meant to be one cluster, but are not.
@@ -76,8 +76,8 @@ impl Repairs {
     }
 
     fn add_cluster_ids(&mut self, cx: &OneChange<'_>, pairs: &[Pair<'_>]) {
-        let before = ClusterIds::of(&cx.before.model, cx.earlier().collect(), cx.old_cluster);
-        let after = ClusterIds::of(cx.model, cx.later().collect(), cx.cluster);
+        let before = ClusterIds::of(cx.earlier().collect(), cx.old_cluster);
+        let after = ClusterIds::of(cx.later().collect(), cx.cluster);
         let running = cx.state().and_then(|state| state.cluster_id.as_ref()?.known());
 
         for &Pair { old, new } in pairs {
@@ -132,7 +132,7 @@ impl Repairs {
         }
 
         for Pair { old, new } in pairs_with_disk(cx).filter(|pair| pair.old.is_controller()) {
-            let (was, is) = (first_voters(&cx.before.model, old), first_voters(cx.model, new));
+            let (was, is) = (first_voters(old), first_voters(new));
             if was.is_some() && was != is && !cx.before.health.fails(&old.name) {
                 self.first_voters.insert(new.at);
                 self.own_quorums.extend(was_split.then_some(new.at));
@@ -180,8 +180,8 @@ pub(super) fn stores_voters(node: &Node) -> bool {
 }
 
 /// What its format command says about the voters of a dynamic quorum.
-fn first_voters<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
-    let format = formats::likely(model, node).first()?;
+fn first_voters(node: &Node) -> Option<&str> {
+    let format = node.likely_formats().first()?;
     let list = format.initial_controllers.as_ref().map(Text::as_str);
     list.or(format.standalone.map(|_| "itself")).or(format.no_initial_controllers.map(|_| "nobody"))
 }
@@ -219,9 +219,9 @@ struct ClusterIds {
 }
 
 impl ClusterIds {
-    fn of<'m>(model: &'m Model, mut nodes: Vec<&'m Node>, cluster: &Cluster) -> ClusterIds {
+    fn of(mut nodes: Vec<&Node>, cluster: &Cluster) -> ClusterIds {
         // A controller can only have joined the first voters if it has their id.
-        if let Some(founders) = founders::known(model, nodes.iter().copied()) {
+        if let Some(founders) = founders::known(nodes.iter().copied()) {
             nodes = founders;
         } else if nodes.iter().any(|node| node.is_controller()) {
             nodes.retain(|node| node.is_controller());

@@ -5,9 +5,6 @@
 
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
-use model::container_files::{are_all_shown, copied, stock_image};
-use model::started::Started;
-use model::storage::mounts::has_unknown_mount;
 
 /// The settings whose classes a broker loads when it starts.
 const KEYS: [&str; 8] = [
@@ -26,13 +23,13 @@ const LIBS: [&str; 3] = ["/usr/share/java/kafka/", "/opt/kafka/libs/", "/opt/bit
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let facts = image_facts(node);
-    if !facts.has_only_kafkas_classes || !are_all_shown(node) {
+    let facts = node.image_facts;
+    if !facts.has_only_kafkas_classes || !node.shows_all_files {
         return;
     }
     let has_unseen_variables = node.entry.as_ref().is_some_and(|entry| !entry.complete);
     let Some(process) = cx.process_of(node) else { return };
-    let Some(image) = stock_image(cx.model, node).map(Text::as_str) else { return };
+    let Some(image) = cx.model.stock_image(node).map(Text::as_str) else { return };
     // A mounted folder may have the class, and CLASSPATH may name it.
     let may_hold = |m: &Mount| {
         let target = m.target.as_str();
@@ -48,9 +45,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let is_enterprise = image.contains("enterprise");
     if is_enterprise
         || process.is_prepared
-        || has_unknown_mount(process)
+        || process.has_unknown_mount()
         || facts.contents(image, node.versions).is_none()
-        || process.mounts.iter().chain(copied(node)).any(may_hold)
+        || process.mounts.iter().chain(node.copied_files()).any(may_hold)
         || has_unseen_variables && process.mounts.iter().any(|mount| may_be_in_class_path(node, mount))
         || sets_class_path(node, process)
     {
@@ -100,12 +97,12 @@ fn sets_class_path(node: &Node, process: &Process) -> bool {
     }
     let of_image = node.built.iter().flat_map(|built| &built.variables).map(|(name, _)| name);
     let mut names = process.environment.iter().map(|variable| &variable.name).chain(of_image);
-    names.any(is_class_path) || Started::of(process).script.mentions_any(&["CLASSPATH", "kafka.Kafka"])
+    names.any(is_class_path) || process.started().script.mentions_any(&["CLASSPATH", "kafka.Kafka"])
 }
 
 /// An unseen CLASSPATH may name any folder but that of the data.
 fn may_be_in_class_path(node: &Node, mount: &Mount) -> bool {
-    let has_data = image_facts(node).data.is_some_and(|data| path::is_below(data.folder, mount.path()));
+    let has_data = node.image_facts.data.is_some_and(|data| path::is_below(data.folder, mount.path()));
     !has_data && !path::file_name(mount.path()).contains('.')
 }
 

@@ -5,8 +5,6 @@
 use crate::base::platform::containers::restarts_same_container;
 use crate::base::prelude::*;
 use knowledge::script::{ClusterId, Format};
-use model::storage::dirs::dirs;
-use model::storage::mounts::has_named_mount;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -80,8 +78,8 @@ fn severity(cx: &OneNode<'_>, node: &Node) -> Option<Severity> {
     if deployment.platform.starts_one_by_one() {
         return (!process.switches.is_removed).then_some(Severity::Warning);
     }
-    let is_kept = match dirs(node) {
-        Some(dirs) => dirs.iter().any(|dir| has_named_mount(process, dir.path)),
+    let is_kept = match node.data_dirs() {
+        Some(dirs) => dirs.iter().any(|dir| process.has_named_mount(dir.path)),
         None => process.mounts.iter().any(|mount| matches!(mount.source, MountSource::Volume(_))),
     };
     let policy = process.restart.as_ref().and_then(Text::known).unwrap_or("no");

@@ -3,19 +3,18 @@
 //! Source: apache/kafka#18389 (KAFKA-18229), which moved these files to `config` in 4.0.
 
 use crate::base::prelude::*;
-use model::container_files::{copied, stock_image};
 
 const FOLDER: &str = "config/kraft/";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let four = VersionSet::since((4, 0, 0));
     for node in cx.model.nodes.iter().filter(|n| !n.versions.is_empty() && n.versions.within(four)) {
-        let Some(process) = cx.process_of(node).filter(|_| stock_image(cx.model, node).is_some()) else {
+        let Some(process) = cx.process_of(node).filter(|_| cx.model.stock_image(node).is_some()) else {
             continue;
         };
         let is_mounted = |file: &str| {
             process.mount_at(file).is_some()
-                || copied(node).iter().any(|copy| copy.path().contains(FOLDER))
+                || node.copied_files().iter().any(|copy| copy.path().contains(FOLDER))
                 || process.mounts.iter().any(|mount| mount.path().ends_with("config/kraft"))
         };
         let mut named = node.formats.iter().filter_map(|f| f.config.as_ref());

@@ -7,7 +7,6 @@ use super::broken_healthcheck::connect::rest_host;
 use crate::base::faults::hidden_name::finding;
 use crate::base::lookups::health_command::is_one_command;
 use crate::base::prelude::*;
-use model::swarm;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for (p, deployment) in cx.model.deployments.entries().filter(|(_, p)| !p.fragment) {
@@ -26,8 +25,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn sign_of_swarm(cx: &WholeRun<'_>, at: ProcessRef, service: &Process) -> Option<Span> {
     let is_on = |name: &Text| service.instance.networks.iter().any(|n| n == name.as_str());
     let overlay = cx.model.deployment_of(at)?.networks.iter().find(|n| n.is_overlay && is_on(&n.name));
-    let command = swarm::deploy_command(cx.model, at.deployment).map(|command| command.span);
-    swarm::evidence(cx.model, at).or(overlay.map(|n| n.name.span())).or(command)
+    let command = cx.model.stack_deploy(at.deployment).map(|command| command.span);
+    cx.model.swarm_evidence(at).or(overlay.map(|n| n.name.span())).or(command)
 }
 
 /// Does `host` only exist in Swarm's DNS? A container always knows its own host name.

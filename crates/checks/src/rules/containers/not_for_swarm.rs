@@ -2,15 +2,12 @@
 
 use crate::base::lookups::projects::is_only_for_scripts;
 use crate::base::prelude::*;
-use model::container_files::stock_image;
 use model::launch::{IgnoredKey, IgnoredOption, StackDeploy};
-use model::stage::Stages;
-use model::swarm::deploy_command;
 use reading::compose::{ComposeOnly, Feature, Starts};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for project in cx.model.deployments.refs() {
-        let Some(command) = deploy_command(cx.model, project) else { continue };
+        let Some(command) = cx.model.stack_deploy(project) else { continue };
         let nodes = Vec::from_iter(cx.model.nodes_of(project));
         let Some(first) = nodes.first() else { continue };
 
@@ -21,7 +18,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             finding.impact.own_harm = Some(Damage::Stops(nodes.iter().map(|node| node.at).collect()));
         }
         found.extend(ignored_options(cx, project, command));
-        if Stages::of(cx.model).starts.get(&project).is_some_and(Starts::has_raw_env_files) {
+        if cx.model.compose.stages.starts.get(&project).is_some_and(Starts::has_raw_env_files) {
             found.extend(nodes.iter().flat_map(|node| raw_values(cx, node)));
         }
         out.extend(found.into_iter().map(|finding| finding.related(command.verb, "started like this")));
@@ -138,7 +135,7 @@ fn raw_values(cx: &Context<'_>, node: &Node) -> Vec<Finding> {
     let Some(process) = cx.process_of(node) else { return Vec::new() };
     // The user's own start script may expand a variable.
     let is_stock =
-        stock_image(cx.model, node).is_some() && process.command.is_none() && process.entrypoint.is_none();
+        cx.model.stock_image(node).is_some() && process.command.is_none() && process.entrypoint.is_none();
 
     let mut found = Vec::new();
     for variable in process.environment.iter().filter(|variable| variable.from_file) {

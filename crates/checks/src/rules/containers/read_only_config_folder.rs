@@ -4,12 +4,10 @@
 
 use crate::base::prelude::*;
 use knowledge::image::WrittenFolders;
-use model::container_files::stock_image;
-use model::storage::volumes::volume_at;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let image = image_facts(node);
+    let image = node.image_facts;
     let Some(WrittenFolders { config: folder, logs }) = image.written_folders else { return };
     let Some(entry) = &node.entry else { return };
     if image.file_replaces_variables && entry.file.is_some() {
@@ -17,7 +15,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     }
 
     let Some(process) = cx.process_of(node) else { return };
-    let volume = volume_at(cx.model, node, folder);
+    let volume = cx.model.volume_at(node, folder);
     if let Some(volume) = volume.filter(|volume| volume.is_read_only && volume.path() == folder) {
         let how = cx.wording(node.process).single_file;
         let message = format!(
@@ -36,7 +34,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     }
     let read_only = process.read_only.as_ref().filter(|v| v.known().is_some_and(|v| v.trim() == "true"));
     let Some(value) = read_only else { return };
-    if volume.is_some() || stock_image(cx.model, node).is_none() {
+    if volume.is_some() || cx.model.stock_image(node).is_none() {
         return;
     }
 

@@ -7,7 +7,6 @@ use crate::base::prelude::*;
 use knowledge::image;
 use knowledge::kafka::version::Parts;
 use knowledge::spelling::is_near;
-use model::container_files::stock_image_at;
 
 /// The tools, the option, the first release without it, and what to write instead.
 type Row = (&'static [&'static str], &'static str, Parts, &'static str);
@@ -50,7 +49,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             .filter(|script| runs_tool(script))
             .peekable();
         let at = ProcessRef { deployment: cx.at, process: index };
-        let Some(image) = stock_image_at(cx.model, at) else { continue };
+        let Some(image) = cx.model.stock_image_at(at) else { continue };
         if scripts.peek().is_none() {
             continue;
         }

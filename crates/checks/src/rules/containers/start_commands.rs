@@ -6,7 +6,7 @@ use crate::base::prelude::*;
 use model::Start;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for start in model::commands::starts(cx.model).filter(|start| !start.is_stack) {
+    for start in cx.model.compose_starts().filter(|start| !start.is_stack) {
         let Some(deployment) = cx.model.deployments.get(start.deployment) else { continue };
         let started = Started { start, deployment };
         out.extend(started.scaled(cx));

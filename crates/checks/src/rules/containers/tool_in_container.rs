@@ -8,8 +8,6 @@ use super::tool_not_in_image::{Misnamed, misnamed};
 use crate::base::lookups::health_target::{Asked, asked, tool};
 use crate::base::prelude::*;
 use model::connections::{Route, on_port};
-use model::container_files::is_extended;
-use model::started::Started;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.iter() {
@@ -75,7 +73,7 @@ pub(crate) fn in_start_script(cx: &WholeRun<'_>, out: &mut Sink) {
 fn may_clear(cx: &Context<'_>, node: &Node, script: &Script, name: &str) -> bool {
     let names = |command: &Command| command.mentions(name);
     let Some(process) = cx.process_of(node) else { return false };
-    let mut before = Started::of(process).script.commands.iter();
+    let mut before = process.started().script.commands.iter();
     script.commands.iter().any(names) || before.any(|command| command.program() == "unset" && names(command))
 }
 
@@ -129,7 +127,7 @@ fn is_pod_of(pod: &str, workload: &str) -> bool {
 /// The image has the tool under another name, or not in its PATH.
 fn not_found(node: &Node, command: &Command) -> Option<Finding> {
     const FOLDERS: [&str; 5] = ["/bin", "/usr/bin", "/kafka/bin", "/opt/kafka/bin", "/opt/bitnami/kafka/bin"];
-    let entry = node.entry.as_ref().filter(|_| !is_extended(node))?;
+    let entry = node.entry.as_ref().filter(|_| !node.has_extended_image())?;
     if !entry.pristine || !entry.complete || node.variable("PATH").is_some() || command.is_conditional {
         return None;
     }
@@ -137,7 +135,7 @@ fn not_found(node: &Node, command: &Command) -> Option<Finding> {
     let word = &command.words.first()?.text;
     let program =
         word.known().filter(|program| !program.contains('/') || FOLDERS.contains(&path::parent(program)))?;
-    let Misnamed { label, help, right } = misnamed(image_facts(node), tool(command)?, program)?;
+    let Misnamed { label, help, right } = misnamed(node.image_facts, tool(command)?, program)?;
     let message = format!("a script runs {program} in {node}, but that command is not found in its image");
     let finding = Finding::at(Code::KL626, word.slice(), message)
         .label(label)

@@ -2,7 +2,6 @@
 
 use crate::base::prelude::*;
 use knowledge::image;
-use model::started::Started;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let processes = cx.deployment.processes.iter().filter(|s| s.build.is_none() && !s.workload().is_template);
@@ -17,7 +16,7 @@ pub(crate) fn in_dockerfile(cx: &OneNode<'_>, out: &mut Sink) {
 fn install(node: &Node) -> Option<Finding> {
     const MANAGERS: [&str; 7] = ["apk", "apt", "apt-get", "dnf", "install_packages", "microdnf", "yum"];
     let built = node.built.as_deref()?;
-    let facts = image_facts(node);
+    let facts = node.image_facts;
     let (own, user) = (facts.package_managers, facts.user_name?);
     let first = own.first()?;
     if !Reference::parse(built.base.as_str()).is_official() {
@@ -79,7 +78,7 @@ fn judge(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     if !facts.is_kafka() || process.variable("PATH").is_some() {
         return None;
     }
-    let (command, word, name) = wrong_call(process, &Started::of(process).script, facts)?;
+    let (command, word, name) = wrong_call(process, &process.started().script, facts)?;
     let Misnamed { label: what, help, right } = misnamed(facts, &name, word.as_str())?;
     let file = path::file_name(word.as_str());
     let message = format!("{process} runs {file}, which is not found in its image");

@@ -3,21 +3,20 @@
 //! Sources: the Dockerfiles of the images (`knowledge::image::contents`); moby `daemon/oci_linux.go`.
 
 use crate::base::prelude::*;
-use model::container_files::stock_image;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(process) = cx.process_of(node).filter(|s| !s.is_prepared) else { return };
-    let (Some(user), Some(image)) = (&process.user, stock_image(cx.model, node)) else { return };
+    let (Some(user), Some(image)) = (&process.user, cx.model.stock_image(node)) else { return };
     if node.entry.as_ref().is_none_or(|entry| !entry.pristine || entry.file.is_some()) || node.image.early {
         return;
     }
-    let Some(contents) = image_facts(node).contents(image.as_str(), node.versions) else { return };
+    let Some(contents) = node.image_facts.contents(image.as_str(), node.versions) else { return };
     let Some(config) = contents.config else { return };
     let Some((name, group)) = user.known().map(|u| u.trim().split_once(':').unwrap_or((u.trim(), ""))) else {
         return;
     };
-    let Some(own) = image_facts(node).user_name else { return };
+    let Some(own) = node.image_facts.user_name else { return };
     // These are the users of Kafka images.
     if ["kafka", "appuser", "confluent", "bitnami"].contains(&name) && name != own {
         let message = format!("{} runs as {name}, a user that its image does not have", node.title());

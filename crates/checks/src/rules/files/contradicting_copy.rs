@@ -1,11 +1,11 @@
 //! KL101, KL116, KL117, KL130, KL216, KL401: a property file that has the address of a container, but another value.
 
 use crate::base::prelude::*;
-use model::inferred::{Contradiction, Inferred};
+use model::selection::Contradiction;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
-    for contradiction in &Inferred::of(cx.model).contradictions {
+    for contradiction in &cx.model.selection.contradictions {
         let code = rule_for(contradiction.key);
         if seen.insert((contradiction.of_copy.span().file, code)) {
             out.extend(finding(cx, code, contradiction));

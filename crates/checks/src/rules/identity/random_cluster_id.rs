@@ -5,8 +5,6 @@ use crate::base::advice::existing_data::OTHER_CLUSTER_ID;
 use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::script::Format;
-use model::scripted::Scripted;
-use model::storage::mounts::has_named_mount;
 
 pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
     in_own_commands(cx).or_else(|| in_shared_script(cx))
@@ -14,12 +12,11 @@ pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
 
 /// One script for several nodes. That it is run for each of them is an assumption.
 fn in_shared_script(cx: &OneCluster<'_>) -> Option<Finding> {
-    let drawn_id = |node: &Node| Scripted::of(cx.model, node.at).drawn_id.as_ref();
-    let nodes = Vec::from_iter(cx.members().filter(|node| drawn_id(node).is_some()));
+    let nodes = Vec::from_iter(cx.members().filter(|node| node.scripted.drawn_id.is_some()));
     let [first, _, ..] = nodes.as_slice() else { return None };
 
     let message = "each node that this script formats gets its own random cluster id";
-    let drawn = drawn_id(first)?;
+    let drawn = first.scripted.drawn_id.as_ref()?;
     let mut finding = Finding::new(Code::KL133, drawn.place, message)
         .label("generates a new id on each run")
         .help(HELP)
@@ -107,5 +104,5 @@ fn keeps_data(cx: &Context<'_>, node: &Node) -> bool {
     let Some(dirs) = node.lookup("log.dirs").known().or_else(|| node.lookup("log.dir").known()) else {
         return false;
     };
-    dirs.split(',').any(|dir| has_named_mount(process, dir.trim()))
+    dirs.split(',').any(|dir| process.has_named_mount(dir.trim()))
 }

@@ -27,11 +27,11 @@ fn by_image(node: &Node, setting: &Setting) -> Option<Finding> {
     let pristine = node.entry.as_ref().is_some_and(|e| e.pristine);
     // The script compares the value literally.
     let exact = node.settings.get("process.roles").is_some_and(|s| s.value.known() == Some("controller"));
-    let refusing = (image_facts(node).refuses_advertised_on_controller)();
+    let refusing = (node.image_facts.refuses_advertised_on_controller)();
     if !pristine || !exact || setting.name.as_str() != "KAFKA_ADVERTISED_LISTENERS" {
         return None;
     }
-    let image = image_facts(node).title;
+    let image = node.image_facts.title;
     let finding = finding(
         node,
         setting,

@@ -37,7 +37,7 @@ const NEEDED: [&str; 4] =
 
 fn finding(cx: &OneNode<'_>, first: &Text, count: usize, lacking: &[&'static str]) -> Finding {
     let node = cx.node;
-    let image = image_facts(node).title;
+    let image = node.image_facts.title;
     let what = match count {
         0 | 1 => format!("{first} replaces"),
         n => format!("{first} and {} replace", counted(n - 1, "more KAFKA_ variable")),

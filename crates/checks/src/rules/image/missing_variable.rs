@@ -40,7 +40,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     }
     // Variables that are required for the same reason share one finding.
     let mut told: Vec<Missing<'_>> = Vec::new();
-    for demand in image_facts(node).demands() {
+    for demand in node.image_facts.demands() {
         let versions = demand.versions();
         if !node.versions.meets(versions) || is_given(node, entry, demand) {
             continue;
@@ -151,7 +151,7 @@ fn applies(node: &Node, when: When) -> Option<Why> {
 fn finding(cx: &OneNode<'_>, missing: &Missing<'_>) -> Finding {
     let node = cx.node;
     let names: Vec<&str> = missing.demands.iter().map(|d| d.variable).collect();
-    let image = image_facts(node).title;
+    let image = node.image_facts.title;
     let listed = join_names(&names);
     let label = match names.len() {
         1 => format!("{listed} is not set"),

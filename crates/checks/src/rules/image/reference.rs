@@ -3,8 +3,6 @@
 use crate::base::prelude::*;
 use crate::base::wording::bitnami::legacy_image;
 use knowledge::image;
-use model::container_files::stock_image;
-use model::storage::keeper;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     // Each image of a project gets one finding per rule.
@@ -20,9 +18,9 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             }
         }
 
-        let Some(text) = stock_image(cx.model, node) else { continue };
+        let Some(text) = cx.model.stock_image(node) else { continue };
         let reference = Reference::parse(text.as_str());
-        if !image_facts(node).is_kafka() {
+        if !node.image_facts.is_kafka() {
             continue;
         }
 
@@ -30,7 +28,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         let pulled = unavailable(cx, Some(node), node.image.family, text, &reference)
             .or_else(|| unpinned(text, &reference));
         // Only the image's own script writes the wrong id, and only a volume carries it to another release.
-        let is_kept = || cx.process_of(node).is_some_and(|process| keeper::may_keep_data(node, process));
+        let is_kept = || cx.process_of(node).is_some_and(|process| node.may_keep_data(process));
         let broken = match broken(text, &reference) {
             Some(finding) if node.entry.is_some() && (is_kept() || is_among_others(cx, node)) => {
                 Some(finding)

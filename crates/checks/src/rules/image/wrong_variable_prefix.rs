@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         out.extend(entry.rest.iter().filter_map(|variable| near_own(cx, variable)));
     }
 
-    let image = image_facts(node);
+    let image = node.image_facts;
     let Some(prefix) = image.prefix else { return };
     if image.family == Family::Ubuntu || image.file_replaces_variables && entry.file.is_some() {
         return;
@@ -125,7 +125,7 @@ fn misspelt<'m>(node: &'m Node, entry: &'m Entry, prefix: &str) -> Vec<Lost<'m>>
     let reads_variables = !entry.pristine || has(node, "config.providers");
     let lost = entry.rest.iter().filter_map(|v| {
         if is_property(v.name.as_str()) && !reads_variables {
-            let right = image_facts(node).variable(v.name.as_str(), node.versions)?;
+            let right = node.image_facts.variable(v.name.as_str(), node.versions)?;
             return lost(node, &v.name, v.value.as_ref()?, right);
         }
 
@@ -154,7 +154,7 @@ fn lost<'m>(node: &Node, name: &'m Text, value: &'m Text, right: String) -> Opti
 /// The keys without which this node certainly does not start.
 fn fatal(node: &Node, entry: &Entry) -> Vec<&'static str> {
     let sure = entry.pristine && entry.complete && !has(node, "zookeeper.connect");
-    if sure && image_facts(node).has_no_kraft_defaults && node.incomplete.is_none() {
+    if sure && node.image_facts.has_no_kraft_defaults && node.incomplete.is_none() {
         return lacking(node);
     }
 
@@ -171,7 +171,7 @@ fn fatal(node: &Node, entry: &Entry) -> Vec<&'static str> {
 
 fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Finding> {
     let (first, more) = lost.split_first()?;
-    let image = image_facts(node).title;
+    let image = node.image_facts.title;
     let name = first.name.as_str();
     let is_misspelt = name.contains(|c: char| c.is_ascii_lowercase() || matches!(c, '.' | '-'));
     let what = match more.len() {
@@ -196,7 +196,7 @@ fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Finding> {
              silently ignores all others."
                 .to_owned()
         } else {
-            help(image_facts(node))
+            help(node.image_facts)
         });
     if let Some(key) = needed.first() {
         let confluent = matches!(node.image.family, Family::Confluent | Family::ConfluentServer);

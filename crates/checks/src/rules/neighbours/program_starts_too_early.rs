@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             continue;
         };
         // Swarm starts a service again by default.
-        let is_in_swarm = model::swarm::evidence(cx.model, at).is_some();
+        let is_in_swarm = cx.model.swarm_evidence(at).is_some();
         if is_together && seen.insert(at) && !is_in_swarm && ends_for_good(process) {
             out.extend(finding(cx, client, at, process, broker));
         }

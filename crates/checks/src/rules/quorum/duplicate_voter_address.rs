@@ -3,7 +3,6 @@
 use crate::base::lookups::formats;
 use crate::base::prelude::*;
 use knowledge::kafka::storage_tool;
-use model::quorum::has_static_voters;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for list in cx.listed() {
@@ -27,9 +26,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// A warning, because a controller that finds the leader may correct its address.
 fn in_initial_controllers(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
-    let list =
-        formats::likely(cx.model, node).iter().find_map(|format| format.initial_controllers.as_ref())?;
-    if has_static_voters(node) == Some(true) {
+    let list = node.likely_formats().iter().find_map(|format| format.initial_controllers.as_ref())?;
+    if node.has_static_voters() == Some(true) {
         return None;
     }
 

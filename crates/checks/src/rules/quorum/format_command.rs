@@ -11,7 +11,6 @@ use knowledge::kafka::newer::NewerRelease;
 use knowledge::kafka::storage_tool::{self, Fault, Kind, Server, Setting};
 use knowledge::script::Format;
 use model::Meta;
-use model::scripted::Scripted;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -19,7 +18,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let is_open = has_open_choice(node);
         for format in &node.formats {
             match is_open {
-                true => of_unknown_node(node.versions, model::newer_series(node), format, out),
+                true => of_unknown_node(node.versions, node.newer_series(), format, out),
                 false => of_node(node, format, out),
             }
         }
@@ -31,24 +30,21 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         of_unknown_node(versions, common_newer_series(cx), format, &mut of_any_node);
     }
     if of_any_node.is_empty() {
-        out.extend(formats::name_assumption(
-            cx.model,
-            cx.members().flat_map(|node| of_likely_format(cx, node)).collect(),
-        ));
+        out.extend(formats::name_assumption(cx.model, cx.members().flat_map(of_likely_format).collect()));
     }
     out.extend(of_any_node);
 }
 
 /// The lowest release in the cluster, if all of them may accept more than the catalog has.
 fn common_newer_series(cx: &OneCluster<'_>) -> Option<NewerRelease> {
-    let releases: Option<Vec<NewerRelease>> = cx.members().map(model::newer_series).collect();
+    let releases: Option<Vec<NewerRelease>> = cx.members().map(Node::newer_series).collect();
     releases?.into_iter().min_by_key(|release| (release.major, release.minor))
 }
 
 /// The options of an assumed command that do not fit the quorum of the node.
-fn of_likely_format(cx: &Context<'_>, node: &Node) -> Sink {
+fn of_likely_format(node: &Node) -> Sink {
     let mut found = Vec::new();
-    if let Some(format) = &Scripted::of(cx.model, node.at).format {
+    if let Some(format) = &node.scripted.format {
         of_node(node, format, &mut found);
     }
     found.retain(|finding| finding.has_key(key(Kind::Quorum)));
@@ -68,7 +64,7 @@ fn of_node(node: &Node, format: &Format, out: &mut Sink) {
         };
         let finding = diagnostic(node, format, &fault, &metas);
         let Some(finding) = refusal(node, on, RefusedBy::Format, finding) else { continue };
-        out.push(allow_for_new_value(finding, &fault, format, model::newer_series(node)));
+        out.push(allow_for_new_value(finding, &fault, format, node.newer_series()));
     }
 }
 

@@ -3,7 +3,6 @@
 //! Source: `StorageTool`, which formats the directories of its own `--config`; `KafkaRaftServer.initializeLogDirs`.
 
 use crate::base::prelude::*;
-use model::storage::dirs::dirs;
 
 /// The log directory in the sample files `config/kraft/*.properties` of Kafka 3, and `config/server.properties` of Kafka 4.
 const SAMPLES: [&str; 3] =
@@ -23,10 +22,10 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         else {
             continue;
         };
-        let Some(own) = dirs(node) else { continue };
+        let Some(own) = node.data_dirs() else { continue };
         let others: Vec<&str> = match node_of(cx.model, folder, formatted) {
             Some(other) if other == node => continue,
-            Some(other) => dirs(other).unwrap_or_default().into_iter().map(|d| d.path).collect(),
+            Some(other) => other.data_dirs().unwrap_or_default().into_iter().map(|d| d.path).collect(),
             None if formatted.as_str().contains("config/kraft/") => SAMPLES.to_vec(),
             None => continue,
         };

@@ -2,7 +2,6 @@
 
 use crate::base::prelude::*;
 use model::links::{Barrier, Link, Peers, Source};
-use model::project_of;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut hits = Vec::from_iter(cx.links.listed.iter().filter(|link| is_loopback_voter(link)));
@@ -22,7 +21,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         first.from.title(),
     );
     // The name of a container does not count on other machines.
-    let is_together = cx.members().all(|other| project_of(other) == project_of(first.from));
+    let is_together = cx.members().all(|other| other.project() == first.from.project());
     let name = cx.wording(if is_together { first.from.process } else { None }).own_name;
     let mut finding = Finding::at(Code::KL120, first.asked.entry, message)
         .label("on each node, this is the node itself")

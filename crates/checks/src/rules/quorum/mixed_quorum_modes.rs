@@ -4,7 +4,6 @@
 
 use crate::base::prelude::*;
 use knowledge::script::Format;
-use model::quorum::has_static_voters;
 
 const SERVERS: &str = "controller.quorum.bootstrap.servers";
 
@@ -12,9 +11,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let nodes: Vec<&Node> = cx.members().filter(|n| n.is_kraft()).collect();
     let is_dynamic = is_formatted_as_dynamic(cx, &nodes);
     let servers =
-        |n: &Node| -> bool { has_static_voters(n) == Some(false) && n.settings.get(SERVERS).is_some() };
+        |n: &Node| -> bool { n.has_static_voters() == Some(false) && n.settings.get(SERVERS).is_some() };
     let listed =
-        |n: &Node| has_static_voters(n) == Some(true) && n.voters().is_some_and(|(_, v)| !v.is_empty());
+        |n: &Node| n.has_static_voters() == Some(true) && n.voters().is_some_and(|(_, v)| !v.is_empty());
     let find =
         |wanted: &dyn Fn(&Node) -> bool| nodes.iter().copied().find(|n| n.is_controller() && wanted(n));
     let (fixed, dynamic) = (find(&listed), find(&servers));
@@ -44,7 +43,7 @@ fn is_formatted_as_dynamic(cx: &OneCluster<'_>, nodes: &[&Node]) -> bool {
     let joins = |format: &Format| format.no_initial_controllers.is_some();
     // A node that waits to join only suggests a dynamic quorum. The commands of the listed voters know better.
     let is_static =
-        |n: &&Node| n.is_controller() && has_static_voters(n) == Some(true) && !n.formats.iter().all(joins);
+        |n: &&Node| n.is_controller() && n.has_static_voters() == Some(true) && !n.formats.iter().all(joins);
     formats().any(founds) || formats().any(joins) && !nodes.iter().any(is_static)
 }
 

@@ -2,8 +2,6 @@
 
 use crate::base::prelude::*;
 use model::links::{Barrier, Link};
-use model::quorum::may_be_controller;
-use model::spread::is_on_unlisted_hosts;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // The checks that know more come first.
@@ -22,10 +20,10 @@ fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
     let has_id = asked.id.is_some() && first.id().is_some();
     let is_judged = asked.host().is_some() && (has_id || cx.model.is_numbered(first));
     let are_all_here = || {
-        let controllers = cx.members().filter(|node| may_be_controller(node)).count();
+        let controllers = cx.members().filter(|node| node.may_be_controller()).count();
         has_id
             || first.is_for_each_voter()
-            || is_on_unlisted_hosts(cx.model, first)
+            || cx.model.is_on_unlisted_hosts(first)
             || controllers >= cx.links.listed_on(from).len()
     };
     if is_judged || !are_all_here() || cx.is_in_doubt(Aspect::Ports, port.to_string().as_str()) {

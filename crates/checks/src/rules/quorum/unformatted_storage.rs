@@ -2,9 +2,7 @@
 
 use crate::base::prelude::*;
 use knowledge::image::scripts::uses_entrypoint;
-use model::container_files::are_all_shown;
-use model::started::Started;
-use model::storage::dirs::{Dir, dirs};
+use model::storage::dirs::Dir;
 use model::storage::disks::Disk;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -82,7 +80,7 @@ fn in_stock_image(cx: &WholeRun<'_>, node: &Node) -> Option<Finding> {
 
     let is_mounted =
         |dir: &Dir<'_>| process.mounts.iter().any(|mount| path::is_below(dir.path, mount.path()));
-    if !dirs(node)?.iter().any(is_mounted) || has_only_empty_volumes(cx, node, process) {
+    if !node.data_dirs()?.iter().any(is_mounted) || has_only_empty_volumes(cx, node, process) {
         return Some(in_container(cx, node, &start));
     }
 
@@ -103,11 +101,11 @@ fn plain_start(node: &Node, process: &Process) -> Option<Text> {
     if path::file_name(first.as_str()).starts_with("kafka-server-start") {
         return Some(first.clone());
     }
-    let script = &Started::of(process).script;
+    let script = &process.started().script;
     let may_format =
         script.mentions_any(&["kafka-storage", "StorageTool", "KafkaDockerWrapper", "meta.properties"])
             || uses_entrypoint(script);
-    let start = script.server_starts().pop().filter(|_| are_all_shown(node) && !may_format)?;
+    let start = script.server_starts().pop().filter(|_| node.shows_all_files && !may_format)?;
     Some(start.program)
 }
 

@@ -5,9 +5,6 @@ use std::collections::BTreeMap;
 use crate::base::lookups::outliers;
 use crate::base::lookups::voter_lists::leads_to;
 use crate::base::prelude::*;
-use model::connections::is_missing_copy;
-use model::inferred::Inferred;
-use model::quorum::may_be_controller;
 use reading::compose::Problem;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -52,7 +49,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let in_project = from.process.is_some_and(|at| cx.model.has_own_container(at));
         let plain = v.host().is_some_and(|h| !h.contains('.') && !h.contains(':'));
         (in_project && plain && !is_cut_out(from) && !spans_hosts(cx, cluster))
-            || v.host().is_some_and(|host| is_missing_copy(cx.model, from, host))
+            || v.host().is_some_and(|host| cx.model.is_missing_copy(from, host))
     });
     // Files that only have brokers add them to a cluster that is somewhere else.
     let has_controller = cx.members().any(Node::is_controller);
@@ -137,14 +134,13 @@ struct Controllers {
 
 impl Controllers {
     fn new<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> Controllers {
-        let nodes: Vec<&Node> = cx.nodes(cluster).filter(|n| may_be_controller(n)).collect();
+        let nodes: Vec<&Node> = cx.nodes(cluster).filter(|n| n.may_be_controller()).collect();
         let is_replicated = |node: &&Node| {
             let is_template =
                 node.process.is_none() && node.id_setting().is_some_and(|id| id.value.known().is_none());
             node.id().is_none() && (is_template || cx.model.replicas(node).is_none_or(|count| count > 1))
         };
-        let mounted = &Inferred::of(cx.model).mounted_by_voters;
-        let of_containers = nodes.iter().filter_map(|node| mounted.get(&node.at)).flatten().copied();
+        let of_containers = nodes.iter().flat_map(|node| &node.mounted_by_voters).copied();
         Controllers {
             is_replicated: nodes.iter().any(is_replicated),
             ids: nodes.iter().map(|n| n.id()).chain(of_containers.map(Some)).collect(),
@@ -154,7 +150,7 @@ impl Controllers {
     /// Whether the voter, listed on node `from`, has a node in the cluster.
     fn answer(&self, cx: &OneCluster<'_>, from: &Node, voter: &Voter<'_>) -> bool {
         let is_here = |n: &Node| cx.cluster_of(n) == Some(cx.at);
-        if voter.host().is_some_and(|host| is_missing_copy(cx.model, from, host)) {
+        if voter.host().is_some_and(|host| cx.model.is_missing_copy(from, host)) {
             return false;
         }
         self.is_replicated

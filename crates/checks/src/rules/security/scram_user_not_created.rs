@@ -8,7 +8,6 @@ use crate::base::prelude::*;
 use knowledge::image::Formatting;
 use knowledge::kafka::placeholder;
 use knowledge::script::formatted_users;
-use model::quorum::may_be_controller;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for side in [Side::Controllers, Side::Brokers] {
@@ -71,7 +70,7 @@ pub(crate) fn differently(cx: &OneCluster<'_>, out: &mut Sink) {
 fn only_on_brokers(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
     let (mechanism, by) = call.mechanism().filter(|(mechanism, _)| mechanism.starts_with("SCRAM-"))?;
     let (controllers, brokers): (Vec<&Node>, Vec<&Node>) =
-        cx.members().partition(|node| may_be_controller(node));
+        cx.members().partition(|node| node.may_be_controller());
     let is_known = |node: &&Node| !node.formats.is_empty() && node.formats.iter().all(|format| !format.open);
     if !cx.cluster.complete
         || !controllers.iter().all(is_known)
@@ -112,7 +111,7 @@ fn formatted_in(nodes: &[&Node]) -> HashSet<Span> {
 
 fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
     let (mechanism, _) = call.mechanism()?;
-    if !mechanism.starts_with("SCRAM-") || image_facts(call.node).creates_scram_users {
+    if !mechanism.starts_with("SCRAM-") || call.node.image_facts.creates_scram_users {
         return None;
     }
 
@@ -180,5 +179,5 @@ fn create_user(cx: &OneCluster<'_>, node: &Node, mechanism: &str, user: Option<&
 
 /// Does the image format the directory, without any users?
 fn formats_itself(node: &Node) -> bool {
-    image_facts(node).formatting == Formatting::Plain && node.entry.is_some()
+    node.image_facts.formatting == Formatting::Plain && node.entry.is_some()
 }

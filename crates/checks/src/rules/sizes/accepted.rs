@@ -10,7 +10,6 @@ use crate::base::lookups::size_limits::{
 };
 use crate::base::prelude::*;
 use knowledge::script::DynamicSetting;
-use model::inferred::Inferred;
 use model::{Topic, TopicFile};
 use reading::state::{self, State};
 
@@ -228,7 +227,7 @@ fn of_topics<'m>(declared: &[&'m Topic]) -> BTreeMap<&'m str, Option<Cap<'m>>> {
 /// Empty unless one of them has a limit.
 fn topic_files<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> &'m [TopicFile] {
     let at = cx.nodes(cluster).next().and_then(|node| cx.cluster_of(node));
-    match Inferred::of(cx.model).topic_files.get(&at) {
+    match cx.model.topic_files.get(&at) {
         Some(files) if files.iter().any(|file| file.limit.is_some()) => files,
         _ => &[],
     }
@@ -236,7 +235,7 @@ fn topic_files<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> &'m [TopicFile] {
 
 /// The files say more about such a topic than its command.
 fn is_in_loop_over_files(topic: &Topic) -> bool {
-    topic.name.known().is_none() && (topic.configs.is_empty() || model::unread_config_file(topic).is_some())
+    topic.name.known().is_none() && (topic.configs.is_empty() || topic.unread_config_file().is_some())
 }
 
 /// Nothing shows that a file is applied, so it only replaces a lower limit of the same topic.

@@ -7,7 +7,6 @@ use super::accepted::{Accepted, Cap, UNKNOWN};
 use super::producers::{Basis, Producer};
 use crate::base::lookups::size_limits::{Limit, brokers, smallest};
 use crate::base::prelude::*;
-use model::inferred::Inferred;
 use model::size_limits::{LikelyTopic, NearbyLimits, Reach, Unsure};
 
 pub(super) const SOCKET_LIMIT: &str = "socket.request.max.bytes";
@@ -92,7 +91,7 @@ pub(super) struct Limits<'m> {
 
 impl<'m> Limits<'m> {
     pub(super) fn of(cx: &Context<'m>, at: ClusterRef, cluster: &'m Cluster) -> Limits<'m> {
-        let found = &Inferred::of(cx.model).size_limits;
+        let found = &cx.model.size_limits;
         let files = Accepted::new(cx, cluster, None);
         let with_state = cluster.state.as_deref().map(|state| Accepted::new(cx, cluster, Some(state)));
         let in_files = strictest(cx, cluster, &files);

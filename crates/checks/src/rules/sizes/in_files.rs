@@ -8,7 +8,6 @@ use crate::base::lookups::size_limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, nu
 use crate::base::prelude::*;
 use knowledge::neighbour::variables::bare;
 use knowledge::neighbour::{SPRING, connect};
-use model::inferred::Inferred;
 
 pub(crate) const BUFFER_MEMORY: &str = "buffer.memory";
 
@@ -112,7 +111,7 @@ fn set_by_producers(cx: &OneCluster<'_>) -> Vec<SizeLimit> {
             all.push(new(name, MAX_REQUEST_SIZE, value.span()));
         }
     }
-    if let Some(found) = Inferred::of(cx.model).size_limits.with_default.get(&cx.at) {
+    if let Some(found) = cx.model.size_limits.with_default.get(&cx.at) {
         let limit = new(&found.name, found.key, found.place).with_default(DEFAULT_REQUEST);
         all.push(SizeLimit { is_by_name: true, ..limit });
     }
@@ -224,7 +223,7 @@ fn of_topics(cx: &OneCluster<'_>, accepted: &Accepted<'_>) -> Vec<SizeLimit> {
         };
         all.push(new(name, cap.place()).with_cap(cap));
     }
-    for topic in Inferred::of(cx.model).size_limits.topics.get(&cx.at).into_iter().flatten() {
+    for topic in cx.model.size_limits.topics.get(&cx.at).into_iter().flatten() {
         all.push(SizeLimit { bytes: topic.limit.bytes, ..new(topic.name.as_deref(), topic.limit.place) });
     }
     all

@@ -4,7 +4,6 @@ use crate::base::lookups::client_limits::{DEFAULT_BUFFER, DEFAULT_REQUEST, MAX_R
 use crate::base::lookups::size_limits::number;
 use crate::base::prelude::*;
 use knowledge::neighbour::variables::bare;
-use model::inferred::Inferred;
 use model::size_limits::{LikelyProducer, LimitUse, Reach};
 
 /// One producer, or several that share the line with their limit.
@@ -62,7 +61,7 @@ impl<'m> Producers<'m> {
         for client in cx.clients() {
             all.add_client(cx, client, &consoles);
         }
-        let found = &Inferred::of(cx.model).size_limits;
+        let found = &cx.model.size_limits;
         all.known.extend(found.producers.get(&cx.at).into_iter().flatten().map(Producer::likely));
         all.keep_running_values(cx);
 
@@ -75,7 +74,7 @@ impl<'m> Producers<'m> {
 
     /// Drops the limits that no running application has, and takes the compression from those that have them.
     fn keep_running_values(&mut self, cx: &OneCluster<'m>) {
-        let found = &Inferred::of(cx.model).size_limits;
+        let found = &cx.model.size_limits;
         let use_of = |place| found.use_of(cx.sources, cx.at, place);
         self.known.retain(|producer| use_of(producer.place()) != LimitUse::Replaced);
         self.unknown.retain(|(_, unknown)| match unknown {
@@ -115,12 +114,12 @@ impl<'m> Producers<'m> {
             reach: &Reach::Likely,
         };
 
-        let mut parts = model::producer_settings(client);
+        let mut parts = client.producer_settings();
         if cx.state().is_some() && keeps_default(cx, client) {
             return self.add(with_default(Basis::Default, parts.any(compresses)));
         }
 
-        let worked_out = &Inferred::of(cx.model).size_limits.worked_out;
+        let worked_out = &cx.model.size_limits.worked_out;
         for settings in parts {
             match (settings.get(MAX_REQUEST_SIZE), &client.incomplete) {
                 (Some(setting), _) => match setting.value.known().and_then(number) {

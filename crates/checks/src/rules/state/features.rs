@@ -65,7 +65,7 @@ pub(crate) fn too_old(rule: Code, state: &State, node: &Node) -> Option<Finding>
         return None;
     }
 
-    let (release, level) = (model::describe_release(node), newest.level.known()?);
+    let (release, level) = (node.describe_release(), newest.level.known()?);
     let message = format!("Kafka {release} does not know the {} {level} of this cluster", newest.name);
     let finding = Finding::new(rule, place_of_release(node), message)
         .label("too old")

@@ -4,10 +4,8 @@ use crate::base::faults::temporary_data::Purpose;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms;
 use knowledge::image::LogDirs;
-use model::spread::spans_machines;
-use model::storage::dirs::{Dir, dirs};
-use model::storage::keeper::{Keeper, keeper, lost_dirs};
-use model::storage::mounts::has_unknown_mount;
+use model::storage::dirs::Dir;
+use model::storage::keeper::Keeper;
 
 /// A node whose data goes with its container.
 struct Lost<'m> {
@@ -25,7 +23,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let kept = cx.members().find(|node| keeps_all(cx, node));
     let purpose = Purpose::of(cx, cx.cluster);
 
-    if cx.cluster.nodes.len() < 2 && !spans_machines(cx.model, cx.cluster) {
+    if cx.cluster.nodes.len() < 2 && !cx.model.spans_machines(cx.cluster) {
         // A single node without a volume is nearly always a throwaway, unless it is to start with its machine.
         if cx.members().all(|node| starts_with_machine(cx, node)) {
             out.extend(finding(cx, &lost, kept).map(|finding| finding.severity(Severity::Info)));
@@ -46,22 +44,22 @@ fn starts_with_machine(cx: &Context<'_>, node: &Node) -> bool {
 fn container<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Process> {
     // An operator mounts the storage that its resource names, and some images choose their own directories.
     let is_managed = node.member.is_some()
-        || matches!(image_facts(node).log_dirs, LogDirs::ChosenAtStart | LogDirs::Overwritten);
+        || matches!(node.image_facts.log_dirs, LogDirs::ChosenAtStart | LogDirs::Overwritten);
     if is_managed || !node.is_kraft() {
         return None;
     }
-    cx.process_of(node).filter(|process| !has_unknown_mount(process))
+    cx.process_of(node).filter(|process| !process.has_unknown_mount())
 }
 
 fn keeps_all(cx: &Context<'_>, node: &Node) -> bool {
-    let (Some(process), Some(dirs)) = (container(cx, node), dirs(node)) else { return false };
-    dirs.iter().all(|dir| matches!(keeper(node, process, dir.path), Keeper::Named))
+    let (Some(process), Some(dirs)) = (container(cx, node), node.data_dirs()) else { return false };
+    dirs.iter().all(|dir| matches!(node.keeper(process, dir.path), Keeper::Named))
 }
 
 fn lost<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Lost<'m>> {
     let process = container(cx, node)?;
-    let dirs = lost_dirs(node, process)?;
-    let place = match keeper(node, process, dirs.first()?.path) {
+    let dirs = node.lost_dirs(process)?;
+    let place = match node.keeper(process, dirs.first()?.path) {
         Keeper::Container => "in the container itself",
         _ => terms(cx, node).unnamed,
     };

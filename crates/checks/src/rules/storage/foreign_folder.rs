@@ -4,7 +4,7 @@
 
 use crate::base::faults::folder_in_log_dirs::{HELP, full, is_ext, judge, use_subfolders};
 use crate::base::prelude::*;
-use model::storage::dirs::{Dir, dirs};
+use model::storage::dirs::Dir;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -12,7 +12,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         return;
     }
 
-    let Some(dirs) = dirs(node) else { return };
+    let Some(dirs) = node.data_dirs() else { return };
     out.extend(judge(cx, node, &dirs).map(|finding| finding.key("log.dirs")));
 }
 
@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 pub(crate) fn on_new_disks(cx: &WholeRun<'_>, out: &mut Sink) {
     let disks = new_disks(cx);
     for node in cx.model.nodes.iter().filter(|node| !disks.is_empty() && node.is_broker()) {
-        let Some(dirs) = dirs(node).filter(|dirs| judge(cx, node, dirs).is_none()) else { continue };
+        let Some(dirs) = node.data_dirs().filter(|dirs| judge(cx, node, dirs).is_none()) else { continue };
         let near: Vec<_> = disks.iter().filter(|(_, span)| cx.concerns(span.file, node)).cloned().collect();
         out.extend(whole_disk(node, &dirs, &near).map(|finding| cx.about(node, finding).key("log.dirs")));
     }

@@ -3,17 +3,15 @@
 //! Kafka renames and deletes files that are still open, and locks its directories. NFS and SMB handle both differently from a disk.
 
 use crate::base::prelude::*;
-use model::storage::dirs::dirs;
 use model::storage::mounts::is_at_or_below;
-use model::storage::volumes::volume_at;
 
 const HELP: &str = "Kafka cannot delete or rename open files here, so the broker takes the whole directory offline. Use \
      a local disk.";
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    for dir in dirs(node).unwrap_or_default() {
-        let Some(volume) = volume_at(cx.model, node, dir.path) else { continue };
+    for dir in node.data_dirs().unwrap_or_default() {
+        let Some(volume) = cx.model.volume_at(node, dir.path) else { continue };
         let Some(kind) = volume.file_system else { continue };
         let Some(shown) = shown(kind.as_str().trim()) else { continue };
         out.push(
@@ -42,7 +40,7 @@ pub(crate) fn on_machines(cx: &WholeRun<'_>, out: &mut Sink) {
         return;
     }
     for node in cx.model.nodes.iter().filter(|node| node.process.is_none()) {
-        let dirs = dirs(node).unwrap_or_default();
+        let dirs = node.data_dirs().unwrap_or_default();
         let found = shares.iter().filter(|(span, ..)| cx.concerns(span.file, node)).find_map(
             |(span, target, shown)| {
                 let dir = dirs.iter().find(|d| is_at_or_below(d.path, target))?;

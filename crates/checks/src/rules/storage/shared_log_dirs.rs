@@ -6,11 +6,9 @@
 use std::collections::BTreeMap;
 
 use crate::base::prelude::*;
-use model::storage::dirs::{Dir, dirs};
-use model::storage::keeper::{Keeper, keeper};
-use model::storage::mounts::{has_unknown_mount, provider};
-use model::storage::volumes::volume_at;
-use model::{machine, quorum};
+use model::storage::dirs::Dir;
+use model::storage::keeper::Keeper;
+use model::storage::mounts::provider;
 
 /// A node with one of its directories.
 type User<'m> = (&'m Node, Dir<'m>);
@@ -24,7 +22,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     let mut users: BTreeMap<Place, Vec<User<'_>>> = BTreeMap::new();
     for node in cx.members() {
-        for dir in dirs(node).unwrap_or_default() {
+        for dir in node.data_dirs().unwrap_or_default() {
             let Some(place) = place(cx, node, &dir) else { continue };
             let known = users.entry(place).or_default();
             // Files with the same id are versions of one node.
@@ -56,11 +54,11 @@ fn place(cx: &OneCluster<'_>, node: &Node, dir: &Dir) -> Option<Place> {
         let machine = shared_address(node).or_else(|| known_machine(node))?;
         return Some((None, format!("{machine} {}", dir.path)));
     };
-    let process = cx.model.process(at).filter(|s| !has_unknown_mount(s))?;
-    if !matches!(keeper(node, process, dir.path), Keeper::Named) {
+    let process = cx.model.process(at).filter(|s| !s.has_unknown_mount())?;
+    if !matches!(node.keeper(process, dir.path), Keeper::Named) {
         return None;
     }
-    let volume = volume_at(cx.model, node, dir.path)?;
+    let volume = cx.model.volume_at(node, dir.path)?;
     Some((Some(at.deployment), [volume.source?, dir.path.strip_prefix(volume.path())?].concat()))
 }
 
@@ -88,10 +86,10 @@ fn known_machine(node: &Node) -> Option<String> {
 
 /// The address that it shares with several controllers. That is nearly always one machine, unless it binds to another.
 fn shared_address(node: &Node) -> Option<String> {
-    let host = machine::of_whole_quorum(node).filter(|host| !address::stays_on_machine(host))?;
+    let host = node.host_of_whole_quorum().filter(|host| !address::stays_on_machine(host))?;
     let is_plain =
         node.is_complete() && node.built.is_none() && bound_host(node).is_none_or(|bound| bound == host);
-    (is_plain && quorum::addresses(node)?.len() > 1).then_some(host)
+    (is_plain && node.quorum_addresses()?.len() > 1).then_some(host)
 }
 
 /// The host that the node opens its ports on: the address is one of the machine's own. If the voter list has that address for
@@ -102,7 +100,7 @@ fn bound_host(node: &Node) -> Option<String> {
     let host =
         hosts.find(|h| !h.is_empty() && !address::is_wildcard(h) && !address::is_loopback(h))?.to_lowercase();
 
-    let voters = quorum::addresses(node).unwrap_or_default();
+    let voters = node.quorum_addresses().unwrap_or_default();
     let is_listed_elsewhere = voters.iter().any(|voter| voter.id == node.id() && voter.host != host);
     let is_of_other_voter = is_listed_elsewhere && voters.iter().any(|voter| voter.host == host);
     (!is_of_other_voter).then_some(host)
@@ -111,7 +109,7 @@ fn bound_host(node: &Node) -> Option<String> {
 fn finding(cx: &OneCluster<'_>, users: &[User<'_>]) -> Option<Finding> {
     let ((first, theirs), (node, dir)) = (users.first()?, users.get(1)?);
     let titles: Vec<String> = users.iter().map(|(node, _)| node.title()).collect();
-    let source = volume_at(cx.model, node, dir.path).and_then(|volume| volume.source);
+    let source = cx.model.volume_at(node, dir.path).and_then(|volume| volume.source);
     let mounted =
         source.map(|source| format!(", because each mounts {}", path::file_name(source))).unwrap_or_default();
     let message =

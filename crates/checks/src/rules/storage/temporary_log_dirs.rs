@@ -2,7 +2,6 @@
 
 use crate::base::faults::temporary_data::Purpose;
 use crate::base::prelude::*;
-use model::storage::dirs::dirs;
 use model::storage::mounts::is_at_or_below;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -12,7 +11,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         return;
     }
 
-    let mut dirs = dirs(node).unwrap_or_default();
+    let mut dirs = node.data_dirs().unwrap_or_default();
     dirs.retain(|dir| is_at_or_below(dir.path, "/tmp"));
     let Some(dir) = dirs.first() else { return };
 

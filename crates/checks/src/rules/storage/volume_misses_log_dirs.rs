@@ -4,27 +4,25 @@ use crate::base::english::capitalized;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms;
 use knowledge::image::LogDirs;
-use model::storage::dirs::dirs;
-use model::storage::keeper::{image_volume_at, lost_dirs};
-use model::storage::mounts::{has_unknown_mount, is_at_or_below};
+use model::storage::mounts::is_at_or_below;
 use reading::container::MountKind;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    if image_facts(node).log_dirs == LogDirs::ChosenAtStart {
+    if node.image_facts.log_dirs == LogDirs::ChosenAtStart {
         return;
     }
-    let Some(process) = cx.process_of(node).filter(|s| !has_unknown_mount(s)) else { return };
+    let Some(process) = cx.process_of(node).filter(|s| !s.has_unknown_mount()) else { return };
     out.extend(drive(cx, node, process).or_else(|| misses(cx, process)));
 }
 
 fn misses(cx: &OneNode<'_>, process: &Process) -> Option<Finding> {
     let node = cx.node;
-    let lost = lost_dirs(node, process)?;
+    let lost = node.lost_dirs(process)?;
     let dir = lost.first()?;
 
     // A mount over a lost directory is hidden by the volume that the image declares.
-    let own = image_volume_at(node, dir.path);
+    let own = node.image_volume_at(dir.path);
     let hidden = own.zip(process.mount_at(dir.path).filter(|mount| is_named(mount)));
     let (mount, message, label) = if let Some((own, mount)) = hidden {
         let message = format!(
@@ -55,7 +53,7 @@ fn misses(cx: &OneNode<'_>, process: &Process) -> Option<Finding> {
 
 /// A volume that looks meant for the data, but provides none of the directories.
 fn unused<'m>(cx: &OneNode<'_>, process: &'m Process) -> Option<&'m Mount> {
-    let dirs = dirs(cx.node)?;
+    let dirs = cx.node.data_dirs()?;
     let used: Vec<&str> = dirs.iter().filter_map(|dir| process.mount_at(dir.path)).map(Mount::path).collect();
     let mut named = process.mounts.iter().filter(|mount| is_named(mount) && !used.contains(&mount.path()));
     named.find(|mount| holds_data(mount) && !is_exchange(cx, mount) && !has_plugins(cx.node, mount))

@@ -4,16 +4,13 @@ use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::{leaves_files_in_place, terms};
 use knowledge::image::scripts::start_scripts;
-use model::container_files::stock_image;
-use model::storage::dirs::{Dir, dirs};
-use model::storage::locate::dir_at;
-use model::storage::volumes::volume_at;
+use model::storage::dirs::Dir;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(process) = cx.process_of(node) else { return };
-    let Some(image) = stock_image(cx.model, node) else { return };
-    let Some(contents) = image_facts(node).contents(image.as_str(), node.versions) else { return };
+    let Some(image) = cx.model.stock_image(node) else { return };
+    let Some(contents) = node.image_facts.contents(image.as_str(), node.versions) else { return };
     for mount in &process.mounts {
         let target = mount.path();
         if node.entry.is_some() {
@@ -23,7 +20,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             continue;
         }
 
-        let is_filled = volume_at(cx.model, node, target).is_some_and(|volume| volume.starts_as_image);
+        let is_filled = cx.model.volume_at(node, target).is_some_and(|volume| volume.starts_as_image);
         let (message, label, help) = match &mount.source {
             MountSource::Volume(_) if !is_filled => (
                 format!("a new volume hides the Kafka installation of {node} at {target}"),
@@ -54,10 +51,10 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 /// Says how to get rid of `mount`, and whether the data must be copied first.
 fn keep_data(cx: &OneNode<'_>, mount: &Mount, finding: Finding) -> Finding {
     let is_on_other_disk = |dir: &Dir<'_>| {
-        let place = dir_at(cx.model, cx.node, dir.path);
+        let place = cx.model.dir_at(cx.node, dir.path);
         place.lasts() && place.mount.is_some_and(|other| other.path() != mount.path())
     };
-    let mut dirs = dirs(cx.node).unwrap_or_default();
+    let mut dirs = cx.node.data_dirs().unwrap_or_default();
     if !dirs.is_empty() && dirs.iter().all(is_on_other_disk) {
         return finding.advise("Remove this mount; the data is on another one.").keeps_data();
     }

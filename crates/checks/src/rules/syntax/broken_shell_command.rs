@@ -6,7 +6,6 @@ use super::folded_lines::FoldedScript;
 use crate::base::prelude::*;
 use knowledge::image::{self, scripts::mentions_entrypoint};
 use knowledge::script::{self, Launch, SyntaxError, SyntaxErrorKind};
-use model::started::Started;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, process) in cx.processes().filter(|(_, process)| !process.workload().is_template) {
@@ -41,7 +40,7 @@ fn has_kafka_image(cx: &Context<'_>, process: &Process) -> bool {
 
 /// The user's shell scripts that the container runs at its start, each with its path in the container.
 fn called_scripts<'p>(cx: &Context<'_>, process: &'p Process) -> Vec<(&'p str, Text)> {
-    let started = Started::of(process);
+    let started = process.started();
     let mut scripts = Vec::new();
     for call in started.called.iter().filter(|call| !call.is_in_build) {
         let file = cx.sources.file(call.file);
@@ -64,7 +63,7 @@ fn called_scripts<'p>(cx: &Context<'_>, process: &'p Process) -> Vec<(&'p str, T
 
 /// Whether the container edits the script at `path`, or a tool fills in a part of it.
 fn may_change_before_start(process: &Process, path: &str, script: &Text) -> bool {
-    let mut written = Started::of(process).script.commands.iter().filter_map(script::written_by).flatten();
+    let mut written = process.started().script.commands.iter().filter_map(script::written_by).flatten();
     written.any(|file| path::file_name(file.as_str()) == path::file_name(path))
         || script::without_prose(script).known().is_none()
         || has_placeholder(script)

@@ -4,7 +4,6 @@
 
 use crate::base::prelude::*;
 use model::Saved;
-use model::started::Started;
 use reading::source::File;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -102,7 +101,7 @@ fn runs(cx: &Context<'_>, node: &Node, file: &str) -> Option<Run> {
     let command = process.command.as_ref().or(built.and_then(|b| b.command.as_ref()));
     let mut words = [entrypoint, command].into_iter().flatten().flat_map(|w| &w.words).enumerate();
     let Some((at, word)) = words.find(|(_, word)| word.as_str().contains(&path)) else {
-        let script = Started::of(process).called.iter().find(|call| call.is_in_build && call.path == path)?;
+        let script = process.started().called.iter().find(|call| call.is_in_build && call.path == path)?;
         // A shell runs a script without `#!` itself.
         return Some(Run { span: script.word.span(), is_direct: false });
     };

@@ -3,7 +3,6 @@
 use crate::base::prelude::*;
 use crate::base::report::FoundingCheck;
 use knowledge::image::{APACHE_CLUSTER_ID, Family};
-use model::inferred::Inferred;
 
 pub(super) struct MissingClusterId<'m> {
     node: &'m Node,
@@ -32,7 +31,7 @@ impl<'m> MissingClusterId<'m> {
         }
 
         // The example of the first host may have an id for the others to copy, so it takes all other examples, and at least two.
-        let is_example = |file| Inferred::of(cx.model).dotenv_examples.contains(&file);
+        let is_example = |file| cx.model.compose.dotenv_examples.contains(&file);
         let entries = Vec::from_iter(peers.iter().filter_map(|peer| entry_of(cx, peer, name)));
         let is_only_one = entries.len() == peers.len() && entries.len() > 1;
         if is_example(env_file) && !(is_only_one && entries.iter().all(|entry| is_example(entry.file()))) {

@@ -10,7 +10,6 @@ use crate::base::prelude::*;
 use knowledge::image::style;
 use knowledge::neighbour::Parser;
 use model::Table;
-use model::stage::Stages;
 use reading::comments;
 use reading::compose::{Problem, Starts};
 use reading::source::ReadError;
@@ -86,7 +85,7 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
             .collect();
         let mut malformed: HashSet<Span> = HashSet::default();
         let mut quoted: HashSet<Span> = HashSet::default();
-        let has_raw_env_files = Stages::of(cx.model).starts.get(&p).is_some_and(Starts::has_raw_env_files);
+        let has_raw_env_files = cx.model.compose.stages.starts.get(&p).is_some_and(Starts::has_raw_env_files);
         let names = if broken { None } else { unfilled_names(cx, &deployment.problems) };
         let unfilled =
             HashSet::from_iter(names.iter().flat_map(Finding::labels).map(|(label, _)| label.span));

@@ -7,7 +7,6 @@ use std::collections::BTreeMap;
 use super::missing_cluster_id_variable::MissingClusterId;
 use crate::base::prelude::*;
 use model::launch::StackDeploy;
-use model::swarm::deploy_command;
 use reading::{comments, dotenv};
 
 /// A finding for each unset variable of a project, with all its places.
@@ -37,8 +36,7 @@ pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&st
             finding = finding.severity(Severity::Warning).help(format!(
                 "The brace closes before the default, which then stays in the text. Write ${{{name}:-value}}."
             ));
-        } else if let Some(command) = deploy_command(cx.model, at).filter(|_| deployment.env_files.is_empty())
-        {
+        } else if let Some(command) = cx.model.stack_deploy(at).filter(|_| deployment.env_files.is_empty()) {
             finding = for_stack(finding, command, name);
         } else if let Some(file) = beside_script(cx, deployment, name) {
             finding = finding.help(format!(

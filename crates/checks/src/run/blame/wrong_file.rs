@@ -7,7 +7,6 @@ use crate::base::diagnostic::Label;
 use crate::base::diagnostic::traits::Mistake;
 use crate::base::lookups::outliers::outlier::Outlier;
 use crate::base::prelude::*;
-use model::started::Started;
 use reading::container::VARIABLES_FROM;
 
 /// How to give a node its own file.
@@ -116,7 +115,8 @@ impl<'c, 'm> Files<'c, 'm> {
                 paths.push(written);
             }
         }
-        let words = Started::of(process)
+        let words = process
+            .started()
             .script
             .commands
             .iter()

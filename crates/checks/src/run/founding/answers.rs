@@ -14,7 +14,8 @@ use crate::base::wording::supply;
 use crate::rules::files::partly_seen::{reported::Reported, skipped};
 use crate::run::table;
 use crate::run::unparsed::Unparsed;
-use model::{Clusters, Doubt};
+use model::Clusters;
+use model::doubts::Doubt;
 
 const ANOTHER_FAULT: &str =
     "this value looks wrong, but the files do not prove that Kafka gets it as written";

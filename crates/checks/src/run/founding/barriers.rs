@@ -2,12 +2,11 @@
 
 use crate::base::prelude::*;
 use crate::rules::platform::kubernetes::blocked_by_network_policy::may_block;
-use model::finished::Finished;
 
 /// What it is called, and its place. `port` is that of the controllers.
 pub(crate) fn around(cx: &Context<'_>, node: &Node, port: u16) -> Option<(&'static str, Span)> {
-    if let Some(container) = Finished::of(cx.model).unpublished.get(&node.at) {
-        return Some(("a container that does not publish the port", *container));
+    if let Some(container) = node.unpublished_by {
+        return Some(("a container that does not publish the port", container));
     }
     Some(("a NetworkPolicy", may_block(cx, node, port)?))
 }

@@ -11,10 +11,6 @@ use crate::base::wording::supply;
 use crate::run::founding::barriers;
 use knowledge::neighbour::variables::is_message_size_limit;
 use model::doubts::{About, Cause, Doubt, Target};
-use model::finished::Finished;
-use model::inferred::Inferred;
-use model::quorum::may_be_controller;
-use model::{doubts_of, is_finished};
 
 const META: &str = "meta.properties";
 const CLUSTER_ID: &str = "cluster.id";
@@ -41,12 +37,12 @@ pub(super) fn pass(cx: &Subject<'_>, reliance: &Reliance) -> Result<(), Missing>
 }
 
 /// Does the guard look at the value behind this doubt? If it passes then, the doubt is settled.
-pub(super) fn weighs(reliance: &Reliance, doubt: &model::Doubt) -> bool {
-    match (doubt.about, doubt.subject.as_deref()) {
-        (Aspect::Settings, Some(key)) => {
+pub(super) fn weighs(reliance: &Reliance, doubt: &Doubt) -> bool {
+    match (&doubt.about, doubt.subject.as_deref()) {
+        (About::Aspect(Aspect::Settings), Some(key)) => {
             reliance.keys.contains(&"message.max.bytes") && is_message_size_limit(key)
         }
-        (Aspect::Files, Some(META)) => reliance.keys.contains(&CLUSTER_ID),
+        (About::Aspect(Aspect::Files), Some(META)) => reliance.keys.contains(&CLUSTER_ID),
         _ => false,
     }
 }
@@ -85,10 +81,8 @@ impl Guard<'_> {
     /// Saved files show what a node runs with, whatever has made them.
     fn may_change(&self, node: &Node, key: &str) -> bool {
         let is_saved = match key {
-            CLUSTER_ID => {
-                node.metas.iter().any(|meta| Finished::of(self.cx.model).files.contains(&meta.file))
-            }
-            _ => is_finished(self.cx.model, node),
+            CLUSTER_ID => node.metas.iter().any(|meta| self.cx.model.finished.files.contains(&meta.file)),
+            _ => node.is_finished,
         };
         !is_saved && !reserved_keys::has(node, key)
     }
@@ -96,17 +90,17 @@ impl Guard<'_> {
     /// An operator gives each further copy an id of its own.
     fn counts(&self, node: &Node) -> bool {
         match self.reliance.members {
-            _ if supply::is_left_to_operator(node, "node.id") || is_finished(self.cx.model, node) => false,
+            _ if supply::is_left_to_operator(node, "node.id") || node.is_finished => false,
             Members::Any => false,
-            Members::Controllers => may_be_controller(node),
+            Members::Controllers => node.may_be_controller(),
             Members::All => true,
         }
     }
 }
 
 fn doubts(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
-    let own = Inferred::of(guard.cx.model).doubts.about(Target::Node(node.at));
-    doubts_of(guard.cx.model, node).chain(own).find_map(|doubt| {
+    let own = guard.cx.model.doubts.about(Target::Node(node.at));
+    guard.cx.model.doubts_of(node).chain(own).find_map(|doubt| {
         let (what, help) = explain(doubt, &guard.touched(node, doubt)?);
         Some(Missing::to_supply(what, doubt.place?, help))
     })
@@ -160,7 +154,7 @@ fn explain(doubt: &Doubt, thing: &str) -> (String, Supply) {
 
 /// A value that loading only takes to be final.
 fn values(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
-    let doubts = &Inferred::of(guard.cx.model).doubts;
+    let doubts = &guard.cx.model.doubts;
     if !doubts.may_replace_text() {
         return None;
     }

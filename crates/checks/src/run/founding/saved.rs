@@ -3,7 +3,6 @@
 use crate::base::outcome::{Judgement, Missing, Outcome};
 use crate::base::prelude::*;
 use crate::base::report::FoundingCheck;
-use model::finished::Finished;
 
 const UPDATE: &str =
     "Make the same change in the saved files. If it changes no node, say so in a comment in one of them.";
@@ -20,7 +19,7 @@ impl ShownBySource {
         cluster: &Cluster,
         check: FoundingCheck,
     ) -> Option<Span> {
-        let saved = &Finished::of(cx.model).files;
+        let saved = &cx.model.finished.files;
         let is_shown = |node: &Node| self.0.get(&node.name).is_some_and(|checks| checks.contains(&check));
         if saved.is_empty() || cx.nodes(cluster).all(is_shown) {
             return None;
@@ -40,7 +39,7 @@ impl ShownBySource {
 
 /// The name of a file whose edit has made the saved file at `place` out of date.
 pub(super) fn edited_source<'m>(cx: &Context<'m>, place: Span) -> Option<&'m String> {
-    Finished::of(cx.model).outdated.get(&place.file)
+    cx.model.finished.outdated.get(&place.file)
 }
 
 /// What is left of an outcome that needs the saved file at `place`.

@@ -1,7 +1,6 @@
 //! Whether every voter of a cluster has a node in the files. A node with a wrong id is still there.
 
 use crate::base::prelude::*;
-use model::quorum::is_meant_as_controller;
 
 const LISTS: [&str; 2] = ["controller.quorum.voters", "controller.quorum.bootstrap.servers"];
 
@@ -11,7 +10,7 @@ pub(super) fn has_every_voter(model: &Model, cluster: &Cluster) -> bool {
     }
 
     let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
-    let controllers = nodes.iter().filter(|node| is_meant_as_controller(node)).count();
+    let controllers = nodes.iter().filter(|node| node.is_meant_as_controller()).count();
     controllers > 0 && count_voters(&nodes).is_some_and(|voters| voters <= controllers)
 }
 

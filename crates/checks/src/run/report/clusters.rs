@@ -2,6 +2,8 @@
 //!
 //! Verdicts use all findings, even those that are hidden or ignored later: ignoring a finding does not make a node start.
 
+use std::collections::BTreeMap;
+
 use crate::base::diagnostic::{Secrets, mask};
 use crate::base::prelude::*;
 use crate::base::report::{self, Config, Verdict};
@@ -14,8 +16,9 @@ use crate::run::report::outside;
 use crate::run::report::routes::Routes;
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::version::Release;
+use model::doubts::{Doubt, Target};
 use model::links::Links;
-use model::{Deployed as _, Doubt, Evidence, Loaded, Table};
+use model::{Deployed as _, Evidence, Loaded, Table};
 use reading::source::Sources;
 
 const VOTERS: &str = "controller.quorum.voters";
@@ -110,20 +113,29 @@ pub(crate) fn clusters(
         .collect()
 }
 
+/// The doubts about the deployments of a cluster for which the files have evidence, in the order of their places.
 fn doubts(model: &Model, sources: &Sources, cluster: &Cluster) -> Vec<Doubt> {
     let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at)?.place(model));
     let clients = cluster.clients.iter().filter_map(|at| model.clients.get(*at)?.place(model));
     let deployments = distinct(nodes.chain(clients).map(|(deployment, _)| deployment));
-    let all = deployments.into_iter().filter_map(|at| model.deployments.get(at)).flat_map(Deployment::doubts);
 
     // A search for a key also finds the line of a template from which the nodes have it.
     let line = |span| sources.line(sources.origin(span));
-    let was_read = |doubt: &Doubt| {
-        let key = doubt.subject.as_deref().filter(|_| doubt.about == Aspect::Settings);
-        let mut settings = cluster.nodes.iter().filter_map(|at| model.node(*at)?.settings.get(key?));
-        settings.any(|one| one.value.known().is_some() && line(one.name.span()) == line(doubt.span))
+    let was_read = |key: &str, place: Span| {
+        let mut settings = cluster.nodes.iter().filter_map(|at| model.node(*at)?.settings.get(key));
+        settings.any(|one| one.value.known().is_some() && line(one.name.span()) == line(place))
     };
-    distinct(all).into_iter().filter(|doubt| !was_read(doubt)).cloned().collect()
+
+    // Doubts that only differ in their causes are listed once.
+    let mut listed = BTreeMap::new();
+    for doubt in deployments.into_iter().flat_map(|at| model.doubts.about(Target::Deployment(at))) {
+        let Some((aspect, place)) = doubt.evidence() else { continue };
+        listed.entry((place, aspect, doubt.subject.as_deref(), doubt.workload.as_deref())).or_insert(doubt);
+    }
+    listed.retain(|&(place, aspect, key, _), _| {
+        aspect != Aspect::Settings || !key.is_some_and(|key| was_read(key, place))
+    });
+    listed.into_values().cloned().collect()
 }
 
 /// `stopped`: the releases whose constructor rejects the client's settings.
@@ -216,7 +228,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
     };
     report::Node {
         releases_from: node.evidence.iter().map(evidence).collect(),
-        image: image_facts(node).name().map(str::to_owned),
+        image: node.image_facts.name().map(str::to_owned),
         cluster_id: node.cluster_ids.iter().find_map(|id| match &id.value {
             IdValue::Known(text) => text.known().map(|id| mask::only_harmless("cluster.id", id).into_owned()),
             _ => None,

@@ -6,7 +6,7 @@ use crate::base::lookups::health_target::{Asked, asked};
 use crate::base::prelude::*;
 use crate::base::report;
 use model::connections::{Answer, Wanted, answer_to_probe};
-use model::health::{HealthCheck, health_checks};
+use model::health::HealthCheck;
 use model::links::{Barrier, Link, Links, Way};
 use model::{BootstrapRef, Clusters, NodeRef, Table, cluster_of, connections};
 
@@ -128,7 +128,7 @@ fn of_link<'m>(link: &Link<'m>, caller: &'m Node) -> report::Connection {
 }
 
 fn of_health_checks(model: &Model, cluster: &Cluster, node: &Node) -> Vec<report::Connection> {
-    let checks = health_checks(model, node.process);
+    let checks = model.health_checks(node.process);
     let asked = checks.iter().flat_map(HealthCheck::commands).filter_map(asked).flatten();
     let connection = |asked: Asked<'_>| report::Connection {
         asked: format!("{}:{}", asked.host, asked.port),

@@ -6,7 +6,6 @@ use crate::base::prelude::*;
 use crate::base::report::{MayFail, Tolerance};
 use knowledge::neighbour::Created;
 use model::mention::{marking, unmarked};
-use model::quorum::has_static_voters;
 use reading::source::Sources;
 use reading::state::{Quorum, State};
 
@@ -160,7 +159,7 @@ fn observers(model: &Model, sources: &Sources, controllers: &[&Node]) -> Vec<Str
     let starts_as_observer = |node: &Node| {
         !node.formats.is_empty()
             && node.formats.iter().all(|format| format.no_initial_controllers.is_some())
-            && has_static_voters(node) == Some(false)
+            && node.has_static_voters() == Some(false)
             && node.settings.get(AUTO_JOIN).is_none_or(|setting| setting.value.as_str().trim() == "false")
     };
     let observers = Vec::from_iter(controllers.iter().filter(|node| starts_as_observer(node)));
@@ -170,7 +169,7 @@ fn observers(model: &Model, sources: &Sources, controllers: &[&Node]) -> Vec<Str
         command.has_word("add-controller") && model.concerns(sources.name(command.span.file), first)
     };
     // Without any first voter, the quorum was made before these files.
-    if observers.len() == controllers.len() || model::commands::all(model).any(adds_voter) {
+    if observers.len() == controllers.len() || model.all_commands().any(adds_voter) {
         return Vec::new();
     }
     observers.iter().map(|node| node.title()).collect()

@@ -1,19 +1,18 @@
 //! Which stage a finding is about, and whether its overlay is the file to change.
 
 use crate::base::prelude::*;
-use model::stage::{Stage, Stages};
+use model::stage::Stage;
 
 /// The stage that a finding is about.
 pub(crate) fn stage_of<'m>(cx: &Context<'m>, finding: &Finding) -> Option<&'m Stage> {
-    let stages = Stages::of(cx.model);
+    let stages = &cx.model.compose.stages;
     if stages.all.is_empty() {
         return None;
     }
     let node = finding.culprits().first().or(finding.nodes.first()).and_then(|at| cx.model.node(*at));
     let process =
         node.and_then(|node| node.process).or_else(|| cx.model.clients.get(finding.client?)?.process);
-    Stage::of_process(cx.model, process)
-        .or_else(|| stages.all.get(stages.of_clusters.get(&finding.cluster?)?))
+    cx.model.stage_of(process).or_else(|| stages.all.get(stages.of_clusters.get(&finding.cluster?)?))
 }
 
 /// If an overlay replaces a variable of the other nodes, it is the overlay that lacks a line. The base may be right by itself.

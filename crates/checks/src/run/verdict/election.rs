@@ -10,7 +10,6 @@ use super::wiring::{State, Wire};
 use crate::base::lookups::founders;
 use crate::base::lookups::outliers::majority::Majority;
 use crate::base::prelude::*;
-use model::quorum::{has_static_voters, may_be_controller, needs_controllers};
 
 pub(super) struct Trial<'m> {
     pub(super) leader: Option<&'m Node>,
@@ -138,7 +137,7 @@ impl<'e, 'm> Election<'e, 'm> {
         // Without rifts, all voters that have the same list and can be reached fare the same.
         if self.rifts.is_empty()
             && self.lists.is_empty()
-            && candidates.iter().all(|node| has_static_voters(node) == Some(false))
+            && candidates.iter().all(|node| node.has_static_voters() == Some(false))
         {
             candidates.dedup_by_key(|node| self.advertises_well(node));
         } else if self.is_undisturbed
@@ -192,7 +191,7 @@ impl<'e, 'm> Election<'e, 'm> {
         // A broker that has taken the id of a running controller costs the quorum no vote.
         let running = HashSet::from_iter(roster.controllers().filter(|node| self.runs(node)).map(Node::id));
         let is_lost =
-            |node: &&Node| self.is_voter(node) && (may_be_controller(node) || !running.contains(&node.id()));
+            |node: &&Node| self.is_voter(node) && (node.may_be_controller() || !running.contains(&node.id()));
         let lost = match stopped.iter().any(|node| node.is_for_each_voter()) {
             true => voters,
             false => roster
@@ -207,7 +206,7 @@ impl<'e, 'm> Election<'e, 'm> {
         let lists = self.roster.controllers().filter_map(|node| self.lists.get(&node.at));
         let listed = HashSet::from_iter(lists.flat_map(HashMap::keys));
         let mut found = HashSet::default();
-        for node in self.roster.nodes.iter().filter(|node| !may_be_controller(node) && self.is_voter(node)) {
+        for node in self.roster.nodes.iter().filter(|node| !node.may_be_controller() && self.is_voter(node)) {
             if !listed.is_empty() && node.id().is_some_and(|id| !listed.contains(&id)) {
                 found.insert(node.at);
             }
@@ -362,7 +361,7 @@ impl<'e, 'm> Election<'e, 'm> {
 
     /// In a dynamic quorum: the voters, and the nodes that learn of `leader` through their bootstrap servers.
     fn informed(&self, leader: &Node) -> Option<HashSet<NodeRef>> {
-        if has_static_voters(leader) != Some(false) {
+        if leader.has_static_voters() != Some(false) {
             return None;
         }
 
@@ -370,7 +369,7 @@ impl<'e, 'm> Election<'e, 'm> {
         for node in self.roster.nodes.iter().filter(|node| self.runs(node) && self.is_heard(node, leader)) {
             let servers = self.roster.wiring.listed_on(node);
             let open = servers.iter().filter(|wire| self.is_open_at_first(wire));
-            let is_voter = may_be_controller(node) && self.has_vote(node, leader);
+            let is_voter = node.may_be_controller() && self.has_vote(node, leader);
             if is_voter || servers.is_empty() || open.clone().any(|wire| !wire.is_identified) {
                 knowing.push(node.at);
             }
@@ -387,7 +386,7 @@ impl<'e, 'm> Election<'e, 'm> {
     fn end_of(&self, wire: &Wire) -> Option<&'m Node> {
         let node = self.roster.get(wire.to?)?;
         let has_id = node.id().is_none() || node.id() == wire.id;
-        (has_id && may_be_controller(node) && self.is_open(wire)).then_some(node)
+        (has_id && node.may_be_controller() && self.is_open(wire)).then_some(node)
     }
 
     fn is_open(&self, wire: &Wire) -> bool {
@@ -415,7 +414,7 @@ impl<'e, 'm> Election<'e, 'm> {
 
 fn voter_lists<'m>(roster: &Roster<'m>) -> HashMap<NodeRef, HashMap<i32, &'m Wire>> {
     let mut lists = HashMap::default();
-    for node in roster.nodes.iter().filter(|node| needs_controllers(node)) {
+    for node in roster.nodes.iter().filter(|node| node.needs_controllers()) {
         let wires = match node.voter_ids() {
             Some(_) => roster.wiring.listed_on(node),
             None => roster.wiring.initial_on(node),
@@ -429,9 +428,7 @@ fn voter_lists<'m>(roster: &Roster<'m>) -> HashMap<NodeRef, HashMap<i32, &'m Wir
 
 /// The controllers that were formatted as voters. If the files show none, it may be all of them.
 fn first_voters<'m>(roster: &Roster<'m>) -> Vec<&'m Node> {
-    let known = Vec::from_iter(
-        roster.controllers().filter(|node| founders::is_founder(roster.cx.model, node) == Some(true)),
-    );
+    let known = Vec::from_iter(roster.controllers().filter(|node| founders::is_founder(node) == Some(true)));
     if known.is_empty() { roster.controllers().collect() } else { known }
 }
 

@@ -142,9 +142,9 @@ impl<'m> Fault<'m> {
     }
 
     /// Returns `true` if two voters with one id both start. The wrong one can then win the election, and no broker joins.
-    pub(super) fn has_twin_voters(&self, roster: &Roster<'_>, refused: &HashSet<NodeRef>) -> bool {
+    pub(super) fn has_twin_voters(&self, refused: &HashSet<NodeRef>) -> bool {
         let Impact::Clash { rivals, is_race: false } = &self.impact else { return false };
-        let may_vote = |node: &Node| node.is_controller() && is_founder(roster.cx.model, node) != Some(false);
+        let may_vote = |node: &Node| node.is_controller() && is_founder(node) != Some(false);
         rivals.iter().filter(|node| may_vote(node) && !refused.contains(&node.at)).count() > 1
     }
 

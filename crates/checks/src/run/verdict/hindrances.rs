@@ -30,7 +30,7 @@ fn is_only_for_clients(roster: &Roster<'_>, finding: &Finding) -> bool {
     marked.retain(|one| is_marked(finding, one.listener) || is_marked(finding, one.opened));
 
     let has_other = node.inter_broker().is_some() && !marked.is_empty();
-    has_other && !marked.iter().any(|one| is_between_brokers(node, one.listener.name))
+    has_other && !marked.iter().any(|one| node.is_between_brokers(one.listener.name))
 }
 
 fn is_marked(finding: &Finding, listener: Listener<'_>) -> bool {

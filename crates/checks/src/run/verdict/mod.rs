@@ -115,7 +115,7 @@ fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Fo
         lacks_image: faults.iter().any(|fault| matches!(fault.impact, Impact::NoImage)),
         size_fault: None,
         newer_releases: newer_releases(roster),
-        are_all_newer: roster.nodes.iter().all(|node| model::newer_release(node).is_some()),
+        are_all_newer: roster.nodes.iter().all(|node| node.newer_release().is_some()),
         operator: roster.nodes.first().and_then(|node| manager_of_quorum(node)),
         set_in_examples: unseen::set_in_examples(roster),
     }
@@ -128,7 +128,7 @@ fn worst_size_fault(findings: &[&Finding]) -> Option<String> {
 
 fn newer_releases(roster: &Roster<'_>) -> Vec<NewerRelease> {
     let mut all = Vec::new();
-    for newer in roster.nodes.iter().filter_map(|node| model::newer_release(node)) {
+    for newer in roster.nodes.iter().filter_map(|node| node.newer_release()) {
         if !all.contains(&newer) {
             all.push(newer);
         }
@@ -240,8 +240,7 @@ fn whoever_leads(
     let refused = fault::refused(faults, roster);
     let are_refused = out.iter().all(|node| refused.contains(&node.at));
     let may_crash = faults.iter().any(|fault| fault.is_certain && fault.impact.may_crash_voters());
-    let twin_may_lead =
-        faults.iter().any(|fault| fault.is_certain && fault.has_twin_voters(roster, &refused));
+    let twin_may_lead = faults.iter().any(|fault| fault.is_certain && fault.has_twin_voters(&refused));
     let verb = if are_refused { "start" } else { "join" };
     let (mut why, crash) = match rival_brokers(faults, out) {
         Some(rivals) => {

@@ -4,9 +4,6 @@ use super::wiring::Wiring;
 use crate::base::nested;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use model::quorum::{self, may_be_controller};
-use model::spread::is_on_unlisted_hosts;
-use model::stage::Stage;
 
 pub(super) struct Roster<'m> {
     pub(super) cx: &'m Context<'m>,
@@ -26,7 +23,7 @@ impl<'m> Roster<'m> {
         has_every_voter: bool,
     ) -> Roster<'m> {
         let nodes = Vec::from_iter(cx.nodes(cluster));
-        let names_nobody = |node: &&Node| quorum::list(node).is_none() && node.incomplete.is_none();
+        let names_nobody = |node: &&Node| node.quorum_list().is_none() && node.incomplete.is_none();
         let finds_all = !wiring.listed.is_empty()
             && wiring.listed.iter().all(|wire| wire.id.is_some() && wire.to.is_some())
             && nodes.iter().all(|node| node.voter_ids().is_some_and(|ids| ids.len() <= nodes.len()));
@@ -52,7 +49,7 @@ impl<'m> Roster<'m> {
     }
 
     pub(super) fn controllers(&self) -> impl Iterator<Item = &'m Node> {
-        self.nodes.iter().copied().filter(|node| may_be_controller(node))
+        self.nodes.iter().copied().filter(|node| node.may_be_controller())
     }
 
     pub(super) fn uses_zookeeper(&self) -> bool {
@@ -67,12 +64,13 @@ impl<'m> Roster<'m> {
 
     pub(super) fn is_single_node(&self) -> bool {
         self.count(self.nodes.iter().copied()) == 1
-            && !self.nodes.iter().any(|node| is_on_unlisted_hosts(self.cx.model, node))
+            && !self.nodes.iter().any(|node| self.cx.model.is_on_unlisted_hosts(node))
     }
 
     /// The files of its stage. Of several hosts, it takes one that has a file of its own.
     pub(super) fn stage(&self) -> Option<String> {
-        let stages = Vec::from_iter(self.nodes.iter().filter_map(|node| Stage::of(self.cx.model, node)));
+        let stages =
+            Vec::from_iter(self.nodes.iter().filter_map(|node| self.cx.model.stage_of(node.process)));
         let telling = stages.iter().find(|stage| stage.own_file.is_some()).or(stages.first())?;
         Some(match distinct(stages.iter().map(|stage| &stage.title)).len() {
             1 => telling.title.clone(),
@@ -83,7 +81,7 @@ impl<'m> Roster<'m> {
 
     /// Where an inventory lists its first host.
     pub(super) fn inventory(&self) -> Option<Span> {
-        let first = self.nodes.first().filter(|node| !is_on_unlisted_hosts(self.cx.model, node))?;
+        let first = self.nodes.first().filter(|node| !self.cx.model.is_on_unlisted_hosts(node))?;
         self.cx.model.variant_of(first).and(first.host.as_ref()?.place)
     }
 

@@ -15,11 +15,7 @@ pub(super) fn losers(roster: &Roster<'_>, mut rivals: Vec<&Node>, is_unlucky: bo
         rivals.reverse();
     }
     rivals.order_by_key(|node| {
-        (
-            node.is_controller() == is_unlucky,
-            is_founder(roster.cx.model, node) != Some(true),
-            !is_listed(node),
-        )
+        (node.is_controller() == is_unlucky, is_founder(node) != Some(true), !is_listed(node))
     });
     rivals.iter().skip(1).map(|node| node.at).collect()
 }

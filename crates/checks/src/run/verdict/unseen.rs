@@ -2,7 +2,7 @@
 
 use super::roster::{Roster, may_be_broker};
 use super::wiring::{State, Wire};
-use crate::base::lookups::{formats, founders};
+use crate::base::lookups::founders;
 use crate::base::outcome::{SERVERS, VOTERS};
 use crate::base::prelude::*;
 use crate::base::report::{Answer, FoundingCheck, Reason, Status};
@@ -12,10 +12,7 @@ use crate::run::assumed_images::assumed_image;
 use crate::run::report::outside::{self, Need};
 use knowledge::image::Formatting;
 use knowledge::script::Format;
-use model::inferred::Inferred;
-use model::is_finished;
-use model::links::runs;
-use model::quorum::has_static_voters;
+use model::BuildSource;
 
 /// Whether a node finds its quorum depends on these.
 const KEYS: [&str; 4] = [
@@ -124,7 +121,7 @@ fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, Supply) {
 /// A node that is scaled to zero, although no other takes its place as a voter or as a broker.
 fn needed_without_replicas<'m>(roster: &Roster<'m>) -> Option<&'m Node> {
     let (running, parked): (Vec<&Node>, Vec<&Node>) =
-        roster.nodes.iter().partition(|node| runs(roster.cx.model, node));
+        roster.nodes.iter().partition(|node| roster.cx.model.runs(node));
     if parked.is_empty() {
         return None;
     }
@@ -139,16 +136,15 @@ fn needed_without_replicas<'m>(roster: &Roster<'m>) -> Option<&'m Node> {
 
 /// What must also be true, and is usually in no file.
 pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'static str> {
-    let mut conditions =
-        distinct(roster.nodes.iter().filter_map(|node| assumed_image(roster.cx.model, node)));
-    let by_hand = &Inferred::of(roster.cx.model).built_by_hand;
-    if roster.nodes.iter().filter_map(|node| node.process).any(|at| by_hand.contains(&at)) {
+    let mut conditions = distinct(roster.nodes.iter().filter_map(|node| assumed_image(node)));
+    let mut processes = roster.nodes.iter().filter_map(|node| roster.cx.model.process_of(node));
+    if processes.any(|process| process.build_source == BuildSource::Guessed) {
         conditions.push("the image is built from the Dockerfile that copies the property files");
     }
     if roster.nodes.iter().any(|node| has_value_of_example(roster.cx.model, node)) {
         conditions.push("the missing .env has the same values as its example");
     }
-    if roster.nodes.iter().any(|node| model::container_files::has_guard(node)) {
+    if roster.nodes.iter().any(|node| node.has_guard) {
         conditions.push("the condition that guards the start script is true");
     }
     if open(answers, FoundingCheck::ClusterId).is_some() {
@@ -178,14 +174,11 @@ pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'stati
 
 fn has_voters_below_ordinary_service(model: &Model, node: &Node) -> bool {
     let Some((_, voters)) = node.voters().filter(|(_, voters)| voters.len() > 1) else { return false };
-    voters
-        .iter()
-        .filter_map(|voter| voter.host())
-        .any(|host| model::ordinary_service_in(model, node, host).is_some())
+    voters.iter().filter_map(|voter| voter.host()).any(|host| model.ordinary_service_in(node, host).is_some())
 }
 
 fn has_value_of_example(model: &Model, node: &Node) -> bool {
-    let examples = &Inferred::of(model).dotenv_examples;
+    let examples = &model.compose.dotenv_examples;
     let Some(process) = model.process_of(node).filter(|_| !examples.is_empty()) else { return false };
     let settings = node.settings.iter().map(|setting| &setting.value);
     let texts = settings.chain(process.values()).chain(&process.image);
@@ -214,17 +207,16 @@ pub(super) fn needs(roster: &Roster<'_>) -> Vec<(&'static str, Span)> {
 
 /// The places where the nodes use a variable that only an example of `.env` sets, each with the path of that example.
 pub(super) fn set_in_examples(roster: &Roster<'_>) -> Vec<(Span, String)> {
-    let by_node = &Inferred::of(roster.cx.model).set_in_examples;
-    roster.nodes.iter().filter_map(|node| by_node.get(&node.at)).flatten().cloned().collect()
+    roster.nodes.iter().flat_map(|node| &node.set_in_examples).cloned().collect()
 }
 
 /// How a dynamic quorum must have been formatted, if no command, image or operator here makes a voter.
 fn founding(roster: &Roster<'_>) -> Option<&'static str> {
     let is_open = |node: &Node| {
-        has_static_voters(node) == Some(false)
-            && (node.entry.is_none() || image_facts(node).formatting == Formatting::Plain)
+        node.has_static_voters() == Some(false)
+            && (node.entry.is_none() || node.image_facts.formatting == Formatting::Plain)
             && !is_left_to_operator(node, "cluster.id")
-            && !formats::likely(roster.cx.model, node).iter().any(Format::makes_voters)
+            && !node.likely_formats().iter().any(Format::makes_voters)
     };
     if !roster.controllers().all(is_open) {
         return None;
@@ -246,9 +238,7 @@ fn is_in_the_way(roster: &Roster<'_>, listed: &Wire) -> bool {
     match listed.state {
         State::Open | State::Likely => false,
         State::Unknown | State::Suspect => true,
-        State::Blocked => {
-            roster.get(listed.from).and_then(|node| founders::is_founder(roster.cx.model, node)) != Some(true)
-        }
+        State::Blocked => roster.get(listed.from).and_then(founders::is_founder) != Some(true),
     }
 }
 
@@ -276,8 +266,8 @@ fn has_hidden_settings(model: &Model, node: &Node) -> bool {
         // A private image may set variables that its script reads.
         _ if is_built && shows_all_settings(node) => false,
         // The other one of these two is set.
-        _ if [VOTERS, SERVERS].contains(key) && assumed_image(model, node).is_some() => false,
-        _ => !node.is_complete() && !is_finished(model, node),
+        _ if [VOTERS, SERVERS].contains(key) && assumed_image(node).is_some() => false,
+        _ => !node.is_complete() && !node.is_finished,
     };
     let lacks_id = node.id().is_none() && !is_left_to_operator(node, "node.id");
     node.roles().is_none() || lacks_id || KEYS.iter().any(is_hidden)

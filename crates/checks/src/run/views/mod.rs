@@ -16,7 +16,7 @@ use crate::base::settings::Settings;
 use crate::run::founding::judgements::Judgements;
 use crate::run::founding::saved::ShownBySource;
 use crate::run::search;
-use model::finished::{Finished, View};
+use model::finished::View;
 use model::{Clusters, Loaded};
 use reading::source::Sources;
 
@@ -26,7 +26,7 @@ const AS_SAVED: &str = "The node had this problem when its files were saved, but
 /// Adds the faults of the other views to those that were `found`. Returns the answers that need no saved file.
 pub(super) fn judge(loaded: &mut Loaded, settings: &Settings, found: &mut Sink) -> ShownBySource {
     let mut shown = ShownBySource::default();
-    for (view, mut other) in std::mem::take(View::others(&mut loaded.model)) {
+    for (view, mut other) in std::mem::take(&mut loaded.other_views) {
         let Searched { found: mut faults, judgements, .. } = search::search(&CHECKS, &other, settings);
         if view == View::Source {
             shown = passed(&other, &judgements);
@@ -46,7 +46,7 @@ pub(super) fn judge(loaded: &mut Loaded, settings: &Settings, found: &mut Sink) 
         }
     }
 
-    if !Finished::of(&loaded.model).successors.is_empty() {
+    if !loaded.model.finished.successors.is_empty() {
         give_to_successors(found, &Context::new(loaded, settings));
     }
     shown
@@ -63,7 +63,7 @@ fn passed(source: &Loaded, judgements: &[Judgements]) -> ShownBySource {
 
 /// A fault in a template is one of the cluster that was made from it.
 fn give_to_successors(found: &mut Sink, cx: &Context<'_>) {
-    let successors = &Finished::of(cx.model).successors;
+    let successors = &cx.model.finished.successors;
     for finding in found.iter_mut().filter(|finding| finding.cluster.is_none() && finding.nodes.is_empty()) {
         if finding.client.is_some() || finding.program.is_none() && !finding.is_founding() {
             continue;
@@ -92,7 +92,7 @@ fn keep_faults(found: &mut Sink, view: View, cx: &Context<'_>, clusters: &Cluste
 
 /// Old listeners need not fit today's ports and names. But a limit still applies to today's producers.
 fn is_in_saved_files(finding: &Finding, model: &Model) -> bool {
-    let saved = &Finished::of(model).files;
+    let saved = &model.finished.files;
     let mut files = finding.labels().map(|(label, _)| label.span.file);
     match finding.code {
         Code::KL101 | Code::KL115 | Code::KL401 => files.any(|file| saved.contains(&file)),

@@ -4,7 +4,7 @@ use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::{comparable, effective};
 use crate::rules::state::values::{canonical, dynamic_setting, in_files, in_state, real_setting};
-use model::state::{address_in_files, address_of};
+use model::state::address_of;
 use reading::state::State;
 
 /// The state may be older than the earlier files, so each finding only goes down by one step.
@@ -40,7 +40,7 @@ fn already_runs(state: &State, rule: Code, key: &str, Pair { old, new }: Pair<'_
 
     let broker = state.brokers.get(&new.id()?)?;
     match rule {
-        KL950 => (address_of(broker.advertised()?)? == address_in_files(old)?).then_some(broker.span),
+        KL950 => (address_of(broker.advertised()?)? == old.address_in_files()?).then_some(broker.span),
         // In a container, the same path may be on another volume.
         KL952 | KL953 | KL954 if new.process.is_some() => None,
         KL952 | KL953 | KL954 | KL956 | KL962 | KL963 | KL964 => {

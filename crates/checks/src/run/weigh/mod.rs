@@ -21,7 +21,6 @@ use crate::base::prelude::*;
 use crate::base::report::FoundingCheck;
 use model::Clusters;
 use model::doubts::{About, Cause, Doubt, Program, Target};
-use model::inferred::Inferred;
 use plain_starts::is_of_plain_start;
 
 /// Lowers each finding according to the doubt that limits its severity most.
@@ -110,7 +109,7 @@ fn ceiling(finding: &Finding, doubt: &Doubt) -> Severity {
 
 /// The doubts about the finding's locations, its nodes and its cluster.
 fn near<'m>(finding: &Finding, model: &'m Model) -> impl Iterator<Item = &'m Doubt> {
-    let doubts = &Inferred::of(model).doubts;
+    let doubts = &model.doubts;
     let of_places = finding.labels().flat_map(|(label, _)| doubts.at(label.span));
     let subjects =
         finding.nodes.iter().copied().map(Target::Node).chain(finding.cluster.map(Target::Cluster));
@@ -126,8 +125,7 @@ fn about_ids<'m>(finding: &Finding, model: &'m Model) -> Vec<&'m Doubt> {
     for node in finding.nodes.iter().filter_map(|at| model.node(*at)).filter(|node| node.is_controller()) {
         let is_unlisted = node.voter_ids().zip(node.id()).is_some_and(|(ids, id)| !ids.contains(&id));
         if let Some(id) = node.id_setting().filter(|_| is_unlisted) {
-            doubts
-                .extend(Inferred::of(model).doubts.at(id.place().span()).filter(|doubt| doubt.is_for(node)));
+            doubts.extend(model.doubts.at(id.place().span()).filter(|doubt| doubt.is_for(node)));
         }
     }
     doubts.retain(|doubt| doubt.may_replace_text() && doubt.subject.is_none());
@@ -240,7 +238,7 @@ fn places_of(model: &Model, clusters: &Clusters) -> Vec<(ClusterRef, Span)> {
                 node.settings.iter().map(|setting| (at, setting.value.span())).chain([(at, node.anchor)]),
             );
         }
-        let topics = Inferred::of(model).topic_files.get(&Some(at)).into_iter().flatten();
+        let topics = model.topic_files.get(&Some(at)).into_iter().flatten();
         places.extend(topics.filter_map(|topic| Some((at, topic.limit.as_ref()?.span()))));
     }
     distinct(places)

@@ -1,12 +1,11 @@
 //! Kafka never sees the settings of a workload that is scaled to zero.
 
 use crate::base::prelude::*;
-use model::is_parked;
 
 /// Makes hints of their refusals. A cluster that is scaled to zero as a whole is meant to come back as it is.
 pub(crate) fn lower(found: &mut [Finding], cx: &Context<'_>) {
     let (parked, running): (Vec<&Node>, Vec<&Node>) =
-        cx.model.nodes.iter().partition(|node| is_parked(cx.model, node));
+        cx.model.nodes.iter().partition(|node| cx.model.is_parked(node));
     if parked.is_empty() {
         return;
     }

@@ -2,7 +2,6 @@
 
 use crate::base::prelude::*;
 use crate::run::variants::stages::stage_of;
-use model::stage::Stages;
 use reading::compose::Basis;
 
 const UNUSED_VALUE: &str = "Every start command that kraftlint found overrides this value. This finding assumes that you also run the \
@@ -39,13 +38,13 @@ pub(crate) fn is_of_plain_start(cx: &Context<'_>, finding: &Finding) -> bool {
 
 /// Whether a cluster is that of such a start.
 pub(crate) fn is_plain_start(model: &Model, cluster: ClusterRef) -> bool {
-    let stages = Stages::of(model);
+    let stages = &model.compose.stages;
     let stage = stages.of_clusters.get(&cluster).and_then(|project| stages.all.get(project));
     stage.is_some_and(|stage| stage.basis == Basis::Plain)
 }
 
 fn was_there_before(cx: &Context<'_>, finding: &Finding) -> bool {
-    let stages = Stages::of(cx.model);
+    let stages = &cx.model.compose.stages;
     let project = finding.cluster.and_then(|cluster| stages.of_clusters.get(&cluster));
     project.is_none_or(|project| stages.earlier.contains_key(project))
 }

@@ -4,7 +4,7 @@ use super::unset;
 use crate::base::prelude::*;
 use model::Clusters;
 use model::doubts::{About, Doubt, Program};
-use model::stage::{Stage, StageKind, Stages};
+use model::stage::{Stage, StageKind};
 use reading::by_name::is_base_file;
 use reading::compose::Basis;
 
@@ -12,7 +12,7 @@ const SETTLE: &str = "To say which files you use together, pass them with -f, or
 
 /// The doubt beneath each finding that only some stages have, by its position.
 pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -> HashMap<usize, Doubt> {
-    let stages = Stages::of(cx.model);
+    let stages = &cx.model.compose.stages;
     if stages.first_clusters.is_empty() {
         return HashMap::default();
     }
@@ -50,7 +50,7 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
         let Some((at, cluster)) = cluster_of(finding).and_then(|at| Some((at, clusters.get(at)?))) else {
             continue;
         };
-        let Some(stage) = Stage::of_cluster(cx.model, cluster) else { continue };
+        let Some(stage) = cx.model.stage_of_cluster(cluster) else { continue };
         let count = count_of(finding);
         let outside =
             finding.labels().map(|(label, _)| label.span.file).find(|file| homes.get(file) > Some(&count));
@@ -102,7 +102,7 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
 fn shows_incomplete_base(finding: &Finding, model: &Model) -> bool {
     let Some(node) = finding.nodes.first().and_then(|at| model.node(*at)) else { return false };
     let is_assumed = |stage: &Stage| stage.kind == StageKind::Assumed && stage.basis != Basis::StageName;
-    Stage::of(model, node).is_some_and(is_assumed)
+    model.stage_of(node.process).is_some_and(is_assumed)
         && finding.impact.effect == Effect::RefusesStart
         && unset::is_needed(finding, Program::Node(node.at), model)
 }
@@ -118,12 +118,12 @@ fn is_base_by_name(cx: &Context<'_>, cluster: &model::Cluster, stage: &Stage) ->
 /// Such a host has no start of its own in this stage.
 fn has_plain_host(model: &Model, cluster: &model::Cluster) -> bool {
     let mut processes = cluster.nodes.iter().filter_map(|at| model.node(*at)?.process);
-    processes.any(|at| !Stages::of(model).starts.contains_key(&at.deployment))
+    processes.any(|at| !model.compose.stages.starts.contains_key(&at.deployment))
 }
 
 /// That of its least certain host.
 fn basis(model: &Model, cluster: &model::Cluster) -> Basis {
-    let stages = cluster.nodes.iter().filter_map(|at| Stage::of(model, model.node(*at)?));
+    let stages = cluster.nodes.iter().filter_map(|at| model.stage_of(model.node(*at)?.process));
     stages.map(|stage| stage.basis).max().unwrap_or_default()
 }
 

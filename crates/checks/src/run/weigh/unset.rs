@@ -2,7 +2,6 @@
 
 use crate::base::prelude::*;
 use model::doubts::{About, Doubt, Program, Target};
-use model::inferred::Inferred;
 
 /// Does it name a key that is not set, or point at the program for lack of a better place?
 pub(super) fn is_needed(finding: &Finding, program: Program, model: &Model) -> bool {
@@ -16,10 +15,9 @@ pub(super) fn is_needed(finding: &Finding, program: Program, model: &Model) -> b
 /// A doubt about a key that one of its nodes lacks, as an assumption.
 pub(super) fn in_doubt(finding: &Finding, cx: &Context<'_>) -> Option<Doubt> {
     let node = cx.model.node(*finding.nodes.first()?)?;
-    let own = Inferred::of(cx.model).doubts.about(Target::Node(node.at));
-    for doubt in model::doubts_of(cx.model, node)
-        .chain(own)
-        .filter(|doubt| doubt.about == About::Aspect(Aspect::Settings))
+    let own = cx.model.doubts.about(Target::Node(node.at));
+    for doubt in
+        cx.model.doubts_of(node).chain(own).filter(|doubt| doubt.about == About::Aspect(Aspect::Settings))
     {
         let Some(key) = doubt.subject.as_deref().filter(|key| finding.has_key(key)) else { continue };
         let program = Program::Node(node.at);

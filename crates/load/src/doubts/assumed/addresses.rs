@@ -12,7 +12,7 @@ pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts
         aliases(model, client, doubts);
     }
 
-    let Some(command) = model::commands::all(model).find(|one| applies_cluster_by_url(one)) else { return };
+    let Some(command) = model.all_commands().find(|one| applies_cluster_by_url(one)) else { return };
     let text = format!(
         "kraftlint assumes that the client uses this cluster, although {} also deploys one from a URL.",
         path::file_name(search.reader.sources.name(command.span.file))

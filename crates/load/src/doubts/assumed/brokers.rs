@@ -4,14 +4,13 @@ use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use model::Clusters;
 use model::doubts::{About, Doubt, Doubts, Target};
-use model::unused_files::files_in_doubt;
 
 const TEXT: &str = "If the cluster has other brokers, pass their files to kraftlint too.";
 
 pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;
     for (at, cluster) in clusters.entries().filter(|(_, cluster)| !cluster.declared) {
-        let in_doubt: HashSet<NodeRef> = files_in_doubt(model, doubts, cluster).into_iter().collect();
+        let in_doubt: HashSet<NodeRef> = model.files_in_doubt(doubts, cluster).into_iter().collect();
         let certain = cluster.nodes.iter().filter(|at| !in_doubt.contains(at));
         let nodes = Vec::from_iter(certain.filter_map(|at| model.node(*at)));
         if nodes.iter().all(|node| node.member.is_some()) || is_one_project(model, &nodes) {

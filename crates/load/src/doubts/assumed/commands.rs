@@ -4,7 +4,6 @@ use std::cell::LazyCell;
 
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use model::commands;
 use model::doubts::{About, Doubt, Doubts, Target};
 use reading::budget::Budget;
 use reading::text::Holes as _;
@@ -12,8 +11,7 @@ use reading::text::Holes as _;
 pub(super) fn find(search: &Search<'_>, budget: &Budget, doubts: &mut Doubts) {
     let model = search.model;
     let used_names = LazyCell::new(|| used_names(model));
-    let scripts =
-        Vec::from_iter(commands::scripts(model).map(|(_, script)| script).filter(|one| runs_tool(one)));
+    let scripts = Vec::from_iter(model.all_scripts().map(|(_, script)| script).filter(|one| runs_tool(one)));
 
     let mut idle = HashSet::default();
     for script in scripts.iter().filter(|script| !script.functions.is_empty() && !calls_any_function(script))
@@ -63,9 +61,9 @@ fn never_called(function: &str) -> Doubt {
 /// Every word of every command that could be the name of a function.
 fn used_names(model: &Model) -> HashSet<&str> {
     let is_separator = |c: char| !c.is_alphanumeric() && !matches!(c, '_' | '-' | ':' | '.');
-    let assigned = commands::all(model).flat_map(|command| &command.assignments).map(|(_, value)| value);
-    let items = commands::scripts(model).flat_map(|(_, script)| &script.items);
-    let texts = commands::all(model).flat_map(Command::texts).chain(assigned.chain(items).map(Text::as_str));
+    let assigned = model.all_commands().flat_map(|command| &command.assignments).map(|(_, value)| value);
+    let items = model.all_scripts().flat_map(|(_, script)| &script.items);
+    let texts = model.all_commands().flat_map(Command::texts).chain(assigned.chain(items).map(Text::as_str));
     texts.flat_map(|text| text.split(is_separator)).collect()
 }
 

@@ -2,8 +2,8 @@
 
 use crate::shared::search::Search;
 use knowledge::kafka::setting::Origin;
+use model::BuildSource;
 use model::doubts::{About, Cause, Doubt, Doubts, Target};
-use model::inferred::Inferred;
 use model::{Aspect, Clusters, Model, Node};
 
 pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
@@ -41,8 +41,8 @@ pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
 }
 
 fn assumed_dockerfile(model: &Model, node: &Node) -> Option<String> {
-    let at = node.process.filter(|at| Inferred::of(model).built_by_hand.contains(at))?;
-    let dockerfile = model.process(at)?.build.as_ref()?.file()?;
+    let process = model.process_of(node).filter(|process| process.build_source == BuildSource::Guessed)?;
+    let dockerfile = process.build.as_ref()?.file()?;
     Some(format!(
         "kraftlint assumes that the image is built from {dockerfile}. To confirm that, map the image to it under [images] in \
          kraftlint.toml."

@@ -4,12 +4,12 @@ use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use model::Clusters;
 use model::doubts::{About, Doubt, Doubts, Target};
-use model::stage::Stages;
 
 pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
     let Search { reader, model, .. } = search;
     for (at, project) in model.deployments.entries() {
-        let Some(starts) = Stages::of(model).starts.get(&at).filter(|starts| starts.guessed.len() > 1) else {
+        let Some(starts) = model.compose.stages.starts.get(&at).filter(|starts| starts.guessed.len() > 1)
+        else {
             continue;
         };
         let names =

@@ -4,7 +4,7 @@ use crate::shared::assumed::Provisional;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use model::doubts::{About, Doubt, Doubts, Target};
-use model::{Aspect, Clusters, is_finished};
+use model::{Aspect, Clusters};
 
 /// These decide what a node is, and so what each of its other settings means.
 const DEFINING: [&str; 3] =
@@ -15,7 +15,7 @@ pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
     if all.is_empty() {
         return;
     }
-    for node in search.model.nodes.iter().filter(|node| !is_finished(search.model, node)) {
+    for node in search.model.nodes.iter().filter(|node| !node.is_finished) {
         for provisional in node.process.and_then(|at| all.get(&at)).into_iter().flatten() {
             add_doubts(node, provisional, doubts);
         }

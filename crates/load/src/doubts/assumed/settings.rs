@@ -4,7 +4,7 @@ use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use knowledge::kafka::catalog::{self, Scope};
 use model::doubts::{About, Doubt, Doubts, Program, Target};
-use model::{Cluster, Clusters, is_finished, quorum};
+use model::{Cluster, Clusters};
 use reading::container::Gap;
 
 /// An image with this prefix passes all such variables on to Kafka.
@@ -56,11 +56,10 @@ pub(super) fn text_of_client(client: &Client) -> impl Iterator<Item = Target> {
 
 /// The rules know what an operator, an installer or a known image may add.
 fn unseen_by_node<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
-    if node.member.is_some() || is_finished(model, node) {
+    if node.member.is_some() || node.is_finished {
         return None;
     }
-    let is_of_image =
-        |gap: &&Gap| gap.span == node.anchor && image_facts(node).is_kafka() && node.image_known;
+    let is_of_image = |gap: &&Gap| gap.span == node.anchor && node.image_facts.is_kafka() && node.image_known;
     if let Some(gap) = node.owners_gap().filter(|gap| !is_of_image(gap)) {
         return Some(&gap.why);
     }
@@ -68,7 +67,7 @@ fn unseen_by_node<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
         return Some("its image is unknown");
     }
 
-    if node.entry.as_ref()?.file.is_some() && image_facts(node).file_replaces_variables {
+    if node.entry.as_ref()?.file.is_some() && node.image_facts.file_replaces_variables {
         return None;
     }
     unseen_variables(model, node.process)
@@ -81,7 +80,7 @@ fn unseen_variables(model: &Model, process: Option<ProcessRef>) -> Option<&str> 
 /// Roles and controllers decide which nodes are one cluster, and which are only alternatives.
 fn place_in_cluster(node: &Node, why: &str, doubts: &mut Doubts) {
     let has = |key: &str| node.settings.get(key).is_some();
-    let is_placed = has("process.roles") && quorum::list(node).is_some() || has("zookeeper.connect");
+    let is_placed = has("process.roles") && node.quorum_list().is_some() || has("zookeeper.connect");
     if node.process.is_some() && !is_placed {
         let text = format!(
             "kraftlint assumes that {node} is in this cluster. Its roles or controllers are unknown: {why}."

@@ -8,7 +8,6 @@ use crate::shared::resolved::variables::Value;
 use crate::shared::search::Search;
 use model::DeploymentRef;
 use model::doubts::{About, Doubt, Doubts, Target};
-use model::stage::Stages;
 use reading::compose::{Basis, Starts};
 use reading::text::HOLE;
 
@@ -43,7 +42,7 @@ pub(super) fn set_by_start_scripts(search: &Search<'_>, doubts: &mut Doubts) {
 pub(super) fn set_by_missing_env_files(search: &Search<'_>, doubts: &mut Doubts) {
     let Search { reader, model, .. } = search;
     for (at, project) in model.deployments.entries() {
-        let starts = Stages::of(model).starts.get(&at);
+        let starts = model.compose.stages.starts.get(&at);
         let Some(start) = starts.and_then(Starts::without_an_env_file) else { continue };
         let Some((missing, earlier)) = start.missing_env_file() else { continue };
         let mut targets =
@@ -67,7 +66,7 @@ fn starts_by_project<'r>(
     model: &'r Model,
     index: &CallIndex<'r>,
 ) -> Vec<(DeploymentRef, KnownStarts<'r>)> {
-    let stages = Stages::of(model);
+    let stages = &model.compose.stages;
     let mut all: HashMap<DeploymentRef, KnownStarts<'_>> = HashMap::default();
     for (_, call, start) in known_starts::find(reader, model) {
         all.entry(start.deployment).or_default().calls.push(call);
@@ -91,7 +90,7 @@ fn with_same_files(model: &Model, at: DeploymentRef) -> Vec<DeploymentRef> {
 
 /// The variables with whose values from a command the project was read.
 fn followed_names(model: &Model, at: DeploymentRef) -> HashSet<&str> {
-    let first = Stages::of(model).starts.get(&at).and_then(|starts| starts.all.first());
+    let first = model.compose.stages.starts.get(&at).and_then(|starts| starts.all.first());
     first.into_iter().flat_map(|start| &start.variables).map(|(name, _)| name.as_str()).collect()
 }
 

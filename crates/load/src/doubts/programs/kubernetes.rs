@@ -5,7 +5,6 @@ use super::{docker, edits};
 use crate::doubts::notes::{Aspect, Cause, Notes, Whom};
 use crate::platform::kubernetes::commands::Call;
 use crate::shared::prelude::*;
-use model::quorum;
 
 /// With these, kubectl may change settings without naming them.
 const OPAQUE: [&str; 6] = ["--patch-file", "--from=", "/env/", "/args", "/command", "envFrom"];
@@ -95,7 +94,8 @@ fn change(notes: &mut Notes<'_>, command: &Command, object: NamedObject<'_>) {
 
     if matches!(kind, "svc" | "service" | "services") && has_any(&["selector", "targetPort"]) {
         for node in notes.near(&Whom::Pods, command.span) {
-            if quorum::list(node)
+            if node
+                .quorum_list()
                 .is_some_and(|list| list.as_str().split(['@', '.', ':', ',']).any(|part| part == name))
             {
                 notes.give(node, Cause::Edit.may_change(Aspect::Ports, command.span));

@@ -11,12 +11,12 @@ use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::platform::kubernetes::commands::Call;
 use crate::shared::prelude::*;
 use crate::shared::resolved::BareCommand;
-use model::commands::{self, Origin};
+use model::commands::Origin;
 use reading::text::HOLE;
 
 pub(super) fn find(notes: &mut Notes<'_>) {
     let deployed = notes.model.files_of_deployments();
-    for (origin, script) in commands::scripts(notes.model) {
+    for (origin, script) in notes.model.all_scripts() {
         let Some(first) = script.commands.first() else { continue };
         script.commands.iter().for_each(|command| of_command(notes, command));
         network::hosts_file(notes, script);

@@ -21,7 +21,6 @@ use default_servers::{default_servers, doubt_about_default, doubt_despite_defaul
 use formats::{Formats, Target};
 use knowledge::kafka::hosted;
 use model::doubts;
-use model::stage::Stages;
 use model::{
     BootstrapRef, Cluster, ClusterRef, Clusters, DeploymentRef, Resolved, Runner, Table, Through, Topic,
     cluster_of,
@@ -38,13 +37,14 @@ pub(crate) fn assign(
     scripts: &[ScriptFile],
 ) {
     let (files, sources) = (reader.files, &reader.sources);
-    let topic_files = Inferred::of_mut(model).topic_files.remove(&None).unwrap_or_default();
+    let topic_files = model.topic_files.remove(&None).unwrap_or_default();
     stages::record(model, clusters);
     let declared = Declared::new(reader, model, clusters);
     let cluster_of = cluster_of(clusters, model);
     let for_tests = pipelines_with_own_kafka(sources, model);
     let near = Near::new(model, clusters, &cluster_of, &for_tests);
-    let first_stages = cluster_of.iter().map(|own| Some(Stages::of(model).first_cluster((*own)?))).collect();
+    let first_stages =
+        cluster_of.iter().map(|own| Some(model.compose.stages.first_cluster((*own)?))).collect();
     let mut search = Search::new(model, &first_stages, &for_tests);
 
     let services = OnceCell::new();
@@ -112,7 +112,7 @@ pub(crate) fn assign(
         for (setting, (_, value)) in client.bootstrap.iter().enumerate() {
             let named = search.named(std::iter::once(value), client.process, &client.folder);
             let other = named.filter(|other| {
-                *other != Stages::of(model).first_cluster(home) && meets(*other, client.process)
+                *other != model.compose.stages.first_cluster(home) && meets(*other, client.process)
             });
             let user = User {
                 process: client.process,
@@ -237,13 +237,12 @@ pub(crate) fn assign(
         }
     }
 
-    let inferred = Inferred::of_mut(model);
-    inferred.topic_files = topic_files;
+    model.topic_files = topic_files;
     for file in assumed {
-        inferred.doubts.add(beside::doubt(sources.name(file), clusters), [doubts::Target::File(file)]);
+        model.doubts.add(beside::doubt(sources.name(file), clusters), [doubts::Target::File(file)]);
     }
     for (doubt, places) in guesses {
-        inferred.doubts.add(doubt, places);
+        model.doubts.add(doubt, places);
     }
     let mut homeless = Cluster::default();
     homeless
@@ -563,7 +562,8 @@ impl<'m> Near<'m> {
                     continue;
                 }
 
-                for folder in path::upwards(&node.folder).filter(|_| Stages::of(model).first_cluster(c) == c)
+                for folder in
+                    path::upwards(&node.folder).filter(|_| model.compose.stages.first_cluster(c) == c)
                 {
                     let around = near.by_folder.entry(folder).or_default();
                     add(&mut around.clusters, c);
@@ -649,11 +649,12 @@ pub(crate) fn advertises_localhost(node: &Node, port: u16) -> bool {
 /// Do its files put it on some host, and not just in a container with a name?
 pub(crate) fn has_own_machine(node: &Node) -> bool {
     let is_of_machine = |host: &str| node.process.is_none() || !address::is_plain(host);
-    let has_remote_voters = model::quorum::addresses(node)
+    let has_remote_voters = node
+        .quorum_addresses()
         .into_iter()
         .flatten()
         .any(|one| !address::stays_on_machine(&one.host) && is_of_machine(&one.host));
-    node.host.is_some() || has_remote_voters || model::machine::address(node).is_some_and(is_of_machine)
+    node.host.is_some() || has_remote_voters || node.machine_address().is_some_and(is_of_machine)
 }
 
 fn one(clusters: &[ClusterRef]) -> Option<ClusterRef> {

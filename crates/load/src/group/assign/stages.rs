@@ -4,7 +4,6 @@
 
 use super::grouping;
 use crate::shared::prelude::*;
-use model::stage::{Stage, Stages};
 use model::{ClusterRef, Clusters};
 use reading::compose::stage_in;
 
@@ -18,7 +17,7 @@ pub(super) fn record(model: &mut Model, clusters: &Clusters) {
                 .nodes
                 .iter()
                 .filter_map(|at| model.node(*at))
-                .filter(|node| Stage::of(model, node).is_some())
+                .filter(|node| model.stage_of(node.process).is_some())
         };
         let first = nodes().find_map(|node| by_node.get(&node.anchor).copied()).unwrap_or(at);
         for node in nodes() {
@@ -27,7 +26,7 @@ pub(super) fn record(model: &mut Model, clusters: &Clusters) {
         }
         projects.extend(nodes().find_map(|node| Some((at, node.process?.deployment))));
     }
-    let stages = &mut Inferred::of_mut(model).stages;
+    let stages = &mut model.compose.stages;
     (stages.first_clusters, stages.of_clusters) = (firsts, projects);
 }
 
@@ -50,7 +49,7 @@ impl<'m> Siblings<'m> {
     pub(super) fn new(reader: &'m Reader<'m>, model: &'m Model, clusters: &Clusters) -> Siblings<'m> {
         let mut all: HashMap<_, Vec<_>> = HashMap::default();
         for (at, cluster) in clusters.entries() {
-            if let Some(first) = Stages::of(model).first_clusters.get(&at) {
+            if let Some(first) = model.compose.stages.first_clusters.get(&at) {
                 all.entry(*first)
                     .or_default()
                     .push((at, cluster.nodes.iter().filter_map(|at| model.node(*at)).collect()));
@@ -61,11 +60,8 @@ impl<'m> Siblings<'m> {
 
     pub(super) fn of_clients(&self, mut homes: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
         // The containers that run with a file show which of its values each stage gets.
-        let in_stages = self
-            .model
-            .clients
-            .iter()
-            .filter(|client| Stage::of_process(self.model, client.process).is_some());
+        let in_stages =
+            self.model.clients.iter().filter(|client| self.model.stage_of(client.process).is_some());
         let settings: HashSet<Span> =
             in_stages.flat_map(|client| &client.bootstrap).map(|(key, _)| key.span()).collect();
         for (client, home) in
@@ -125,7 +121,7 @@ impl<'m> Siblings<'m> {
 
     /// The stages of `home` that it may be for. A container is only for the one that it is started with.
     pub(super) fn homes(&self, home: Option<ClusterRef>, user: &User<'_>) -> Vec<ClusterRef> {
-        let (model, stages) = (self.model, Stages::of(self.model));
+        let (model, stages) = (self.model, &self.model.compose.stages);
         let Some(all) = home.and_then(|home| self.all.get(&stages.first_cluster(home))) else {
             return Vec::from_iter(home);
         };
@@ -144,7 +140,7 @@ impl<'m> Siblings<'m> {
         let file = self.reader.names.below_root(self.reader.sources.name(user.file));
         if let Some(word) = stage_in(user.profile.unwrap_or(file)) {
             narrow(&|node| {
-                Stage::of(model, node).and_then(|stage| stage_in(stage.label())).as_ref() == Some(&word)
+                model.stage_of(node.process).and_then(|stage| stage_in(stage.label())).as_ref() == Some(&word)
             });
         }
         if let Some((Some(host), port)) =

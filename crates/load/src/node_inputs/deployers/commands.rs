@@ -15,7 +15,7 @@ use crate::shared::routines::{Purpose, Routine};
 use crate::shared::signs::names_server;
 use knowledge::script::Input;
 use model::applied::{DEPLOYING_COMMANDS, DEPLOYING_VARIABLES};
-use model::inputs::{self, Content, Parts, Takes};
+use model::inputs::{Content, Part, Parts, Takes};
 use reading::comments;
 use reading::compose::CommandLine;
 use reading::text::{HOLE, Holes as _};
@@ -77,7 +77,7 @@ pub(super) fn add(
     // One job may start a Kafka for its tests, while another deploys.
     of_projects.retain(|file| pipelines::top(reader.sources.name(*file)).is_none());
     let mut add = |file: FileId, words: Vec<Text>| {
-        let part = inputs::part(Content::Values(words), Takes::NoRestart);
+        let part = Part::new(Content::Values(words), Takes::NoRestart);
         found
             .entry(reader.sources.name(file).to_owned())
             .or_default()
@@ -132,7 +132,7 @@ fn add_env_files(
             sources.find(&name).filter(|file| path::file_name(&name) == ".env" && of_projects.contains(file));
         let part = match own.map(|file| used.lines_in(sources, file)) {
             Some(lines) if lines.is_empty() => continue,
-            Some(lines) => Some(inputs::part(Content::Values(lines), Takes::NoRestart)),
+            Some(lines) => Some(Part::new(Content::Values(lines), Takes::NoRestart)),
             None => opener.part(&name, place, Takes::NoRestart),
         };
         found.entry(name).or_default().extend(part.map(|part| (DEPLOYING_VARIABLES.to_owned(), part)));
@@ -157,7 +157,7 @@ impl<'s> Search<'s> {
     fn new(reader: &'s Reader<'s>, model: &'s Model, deployed: &HashSet<FileId>) -> Search<'s> {
         let with_nodes: HashSet<_> =
             model.nodes.iter().filter_map(|node| Some(node.process?.deployment)).collect();
-        let launches = &Inferred::of(model).launches;
+        let launches = &model.compose.launches;
 
         let mut starts = HashMap::default();
         for (project, launch) in launches {

@@ -9,8 +9,7 @@ use crate::platform::kubernetes::kustomize::{components, entries};
 use crate::platform::kubernetes::objects::{Object, Objects, is_kustomization};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::applied::Applied;
-use model::inputs::{self, Content, Part, Parts, Takes};
+use model::inputs::{Content, Part, Parts, Takes};
 
 /// These say when and how patiently something is applied, or they are for people.
 const HARMLESS: [&str; 20] = [
@@ -161,7 +160,7 @@ impl<'s> Search<'s> {
         let entry = if is_kustomization(name) { path::parent(name) } else { name };
         let mut all = includers.get(entry).cloned().unwrap_or_default();
 
-        let deployers = Applied::of(self.model).files.get(name).into_iter().flatten();
+        let deployers = self.model.applied.files.get(name).into_iter().flatten();
         for place in deployers.filter_map(|by| by.object) {
             all.extend(self.objects.of(place.file).iter().find(|object| object.kind.span() == place));
         }
@@ -182,7 +181,7 @@ impl<'s> Search<'s> {
         self.is_made(object)
             || is_unread
             || installs_operator(object)
-            || Applied::of(self.model).open_deployers.contains(file)
+            || self.model.applied.open_deployers.contains(file)
     }
 
     fn is_made(&self, object: &Object) -> bool {
@@ -228,10 +227,10 @@ impl<'s> Search<'s> {
         }
 
         // It may be pruned once nothing applies it.
-        let appliers = Applied::of(self.model).files.get(self.reader.sources.name(object.file()));
+        let appliers = self.model.applied.files.get(self.reader.sources.name(object.file()));
         let paths = distinct(appliers.into_iter().flatten().map(|by| by.path.as_str()));
         let paths = paths.into_iter().map(|path| Text::decoded(path, object.title().span())).collect();
-        parts.insert("(who applies it)".to_owned(), inputs::part(Content::Values(paths), Takes::NoRestart));
+        parts.insert("(who applies it)".to_owned(), Part::new(Content::Values(paths), Takes::NoRestart));
         parts
     }
 

@@ -6,7 +6,7 @@ use super::{add_file, add_marks, add_value, is_for_others, paths_of, starts};
 use crate::node_inputs::files::Opener;
 use crate::shared::delivery::{Delivery, Item};
 use crate::shared::prelude::*;
-use model::inputs::{self, Content, ENCRYPTED, Parts, Takes};
+use model::inputs::{Content, ENCRYPTED, Part, Parts, Takes};
 use model::subject::Subject;
 
 pub(in crate::node_inputs) fn add(
@@ -37,11 +37,11 @@ pub(in crate::node_inputs) fn add(
                 }
                 Item::Rendered { path, text } => match script::unit_of_drop_in(path) {
                     Some(unit) => units.entry(path::file_name(unit)).or_default().push(text.clone()),
-                    None => add_file(parts, path, inputs::part(Content::Text(text.clone()), *takes)),
+                    None => add_file(parts, path, Part::new(Content::Text(text.clone()), *takes)),
                 },
                 Item::Copied { path, source, variable } => {
                     if let Some(file) = opener.part(source, node.anchor, *takes) {
-                        add_file(parts, path, inputs::with_referrers(file, Vec::from_iter(variable.clone())));
+                        add_file(parts, path, Part { referrers: Vec::from_iter(variable.clone()), ..file });
                     }
                 }
                 Item::Value { name, value } => add_value(parts, Subject::field(name), value, *takes),

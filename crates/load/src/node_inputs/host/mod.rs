@@ -6,12 +6,12 @@ mod starts;
 
 use crate::shared::delivery::Mark;
 use crate::shared::prelude::*;
-use model::inputs::{self, Content, Part, Parts, Takes};
+use model::inputs::{Content, Part, Parts, Takes};
 use model::subject::{Route, Subject};
 
 /// Adds a value to those of a subject.
 fn add_value(parts: &mut Parts, subject: Subject, value: &Text, takes: Takes) {
-    let empty = inputs::part(Content::Values(Vec::new()), takes);
+    let empty = Part::new(Content::Values(Vec::new()), takes);
     let part = parts.entry(subject.to_string()).or_insert(subject.attach(empty));
     if let Content::Values(values) = &mut part.content {
         values.push(value.clone());
@@ -28,7 +28,7 @@ fn add_marks(parts: &mut Parts, subject: Subject, marks: &[Mark], takes: Takes) 
         }
         _ => subject.to_string(),
     };
-    let empty = inputs::part(Content::Text(Text::at(first.place)), takes);
+    let empty = Part::new(Content::Text(Text::at(first.place)), takes);
     let part = parts.entry(title).or_insert(subject.attach(empty));
     if let Content::Text(lines) = &mut part.content {
         marks.iter().for_each(|mark| lines.push_decoded(&format!("{:x}\n", mark.digest), mark.place));

@@ -9,7 +9,6 @@ use crate::shared::compose_calls::RoutineCalls;
 use crate::shared::prelude::*;
 use crate::shared::references::{is_in_name, variables_in};
 use model::Platform;
-use model::stage::Stages;
 use reading::container::MountSource;
 use reading::text::{Holes as _, fits};
 
@@ -59,7 +58,7 @@ impl<'a> Assignments<'a> {
         let env_texts = env_files.map(|file| sources.file(*file).bytes()).collect();
 
         let line = |place: Span| (place.file, sources.file(place.file).line_of(place.start) + 1);
-        let followed = Stages::of(model).followed_variables().into_iter().map(line).collect();
+        let followed = model.compose.stages.followed_variables().into_iter().map(line).collect();
         let callers =
             reader.calls.iter().filter(|one| !one.actions.is_empty()).map(|one| one.routine.file).collect();
         Assignments {

@@ -9,7 +9,6 @@ use crate::platform::kubernetes::objects::Objects;
 use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use crate::shared::routines::Purpose;
-use model::handling::Handling;
 use model::unfollowed::Reason;
 use reading::source::role_of;
 
@@ -37,7 +36,7 @@ impl<'f> Followed<'f> {
 
         for node in &model.nodes {
             found.files.insert(sources.template_of(node.anchor.file));
-            let scripts = &Handling::of(model, node.at).scripts;
+            let scripts = &node.handling.scripts;
             found.files.extend(scripts.iter().map(|script| sources.template_of(script.file)));
 
             if let Some(project) = model.deployment_of(node.process).filter(|one| !one.is_kubernetes()) {

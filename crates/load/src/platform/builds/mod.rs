@@ -12,6 +12,7 @@ use crate::shared::reader::has_any;
 use knowledge::image::reference::{Reference, has_repository};
 use knowledge::image::{self};
 use knowledge::kafka::mention;
+use model::BuildSource;
 use reading::compose::Build;
 use reading::source::Content;
 use reading::text::HOLE;
@@ -39,12 +40,15 @@ pub(super) fn link(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     let by_hand = by_hand::find(reader, model, &without_recipe, &builds.built);
 
     let pods = model.processes().filter(|(at, process)| process.build.is_some() && !is_of_docker(*at));
-    Inferred::of_mut(model).built_elsewhere = pods.map(|(at, _)| at).collect();
-    Inferred::of_mut(model).built_by_hand = by_hand.iter().map(|(at, _)| *at).collect();
-    for (at, build) in links.into_iter().chain(by_hand) {
+    for at in Vec::from_iter(pods.map(|(at, _)| at)) {
         let Some(process) = model.process_mut(at) else { continue };
-        process.build = Some(Box::new(build));
-        Inferred::of_mut(model).built_elsewhere.insert(at);
+        process.build_source = BuildSource::Elsewhere;
+    }
+    for (builds, source) in [(links, BuildSource::Elsewhere), (by_hand, BuildSource::Guessed)] {
+        for (at, build) in builds {
+            let Some(process) = model.process_mut(at) else { continue };
+            (process.build, process.build_source) = (Some(Box::new(build)), source);
+        }
     }
 }
 

@@ -22,7 +22,7 @@ pub(crate) fn find(files: &dyn Files, loaded: &Loaded) -> HashMap<String, Dotenv
     let mut projects = Groups::default();
     for (at, project) in model.deployments.entries() {
         // `docker stack deploy` does not read `.env`.
-        if lacks_env_file(project) && !Inferred::of(model).stacks.contains_key(&at) {
+        if lacks_env_file(project) && project.stack_deploy.is_none() {
             projects.add(project.folder.as_str(), (at, project));
         }
     }
@@ -94,7 +94,7 @@ pub(crate) fn mark_lines_with_variables(loaded: &mut Loaded) {
             lines.insert(sources.line(Span::new(file, at..at)));
         }
     }
-    Inferred::of_mut(model).lines_with_variables = lines;
+    model.compose.lines_with_variables = lines;
 }
 
 fn values_of(parsed: &Dotenv) -> HashMap<String, String> {

@@ -57,12 +57,12 @@ fn recorded(sources: &Sources, one: &Started, start: &Start) -> Recorded {
 /// Links each project to its earlier self, and returns the earlier projects that are [superseded](Stages::superseded).
 pub(super) fn follow(reader: &mut Reader<'_>, all: &mut Vec<Started>) -> HashSet<DeploymentRef> {
     let Some(earlier) = reader.options.earlier else { return HashSet::default() };
-    let olds = &Stages::of(earlier.model).recorded;
+    let olds = &earlier.model.compose.stages.recorded;
     let mut news = with_related(&reader.sources, all, olds);
 
     match_starts(&mut news);
     match_dotenv_with_base(&mut news);
-    let superseded = drop_superseded_bases(Stages::of(earlier.model), &mut news);
+    let superseded = drop_superseded_bases(&earlier.model.compose.stages, &mut news);
     let abandoned = drop_abandoned_bases(&mut news);
     match_rest(reader, all, &mut news);
     split_by_origin(reader, all, &news);

@@ -6,7 +6,7 @@ use super::stages::{self, Shared};
 use super::{Started, nodes};
 use crate::platform::copies;
 use crate::shared::prelude::*;
-use model::stage::{Stage, StageKind, Stages};
+use model::stage::{Stage, StageKind};
 use model::{DeploymentRef, Host};
 use reading::budget::Budget;
 use reading::compose::{Basis, Project, stage_in};
@@ -165,7 +165,7 @@ pub(super) fn earlier_copy(
     original: DeploymentRef,
     name: &str,
 ) -> Option<DeploymentRef> {
-    let stages = &Stages::of(reader.options.earlier?.model).all;
+    let stages = &reader.options.earlier?.model.compose.stages.all;
     let first = stages.get(&original)?.first;
     stages.iter().find(|(_, stage)| stage.first == first && stage.name == name).map(|(at, _)| *at)
 }

@@ -76,25 +76,25 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Start
     for family in stages::families(&all) {
         hosts::find(&reader.sources, &mut all, &family);
     }
-    Inferred::of_mut(model).stages.superseded = earlier::follow(reader, &mut all);
+    model.compose.stages.superseded = earlier::follow(reader, &mut all);
     for family in stages::families(&all) {
         stages::name(&reader.sources, &mut all, &family);
     }
-    Inferred::of_mut(model).stages.replaced_values = plain_starts::add_plain_starts(reader, &mut all);
+    model.compose.stages.replaced_values = plain_starts::add_plain_starts(reader, &mut all);
     hosts::add_peers(reader, &mut all);
 
     let examples = EnvExamples::for_projects(reader, all.iter().map(|one| &one.project));
     let dotenv_examples = reader.options.compose.dotenv_examples.values();
     for example in dotenv_examples {
-        let (inferred, file) = (Inferred::of_mut(model), reader.sources.find(&example.path));
-        inferred.dotenv_examples.extend(file);
-        inferred.has_unknown_example_values |= !example.unknown.is_empty();
+        let file = reader.sources.find(&example.path);
+        model.compose.dotenv_examples.extend(file);
+        model.compose.has_unknown_example_values |= !example.unknown.is_empty();
     }
     let mut firsts = HashMap::default();
     model.deployments.reserve(all.len());
     for one in all {
         let at = model.deployments.next();
-        let stages = &mut Inferred::of_mut(model).stages;
+        let stages = &mut model.compose.stages;
         if reader.options.is_compared {
             stages
                 .recorded

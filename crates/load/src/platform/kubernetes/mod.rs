@@ -50,7 +50,6 @@ use charts::Charts;
 use commands::Commands;
 use groups::Everywhere;
 use kustomize::Overlays;
-use model::applied::Applied;
 use model::doubts::{Cause, Target};
 use model::{Aspect, Operator, Platform};
 use objects::Objects;
@@ -74,8 +73,8 @@ pub(crate) fn read(
     candidates: &[(Candidate, FileId)],
 ) -> Manifests {
     let mut objects = Objects::decode(reader, candidates);
-    let mut ways = applied::ways::find(reader, candidates, &objects, Applied::of_mut(model));
-    let dropped = applied::dropped::find(reader, Applied::of_mut(model));
+    let mut ways = applied::ways::find(reader, candidates, &objects, &mut model.applied);
+    let dropped = applied::dropped::find(reader, &mut model.applied);
     objects.leave_out(&dropped);
     ways.leave_out(&reader.sources, &dropped);
     let candidates = &Vec::from_iter(candidates.iter().filter(|(_, file)| !dropped.contains(file)).cloned());
@@ -85,7 +84,7 @@ pub(crate) fn read(
     model.broken_beside_nodes = objects.errors.iter().map(|error| error.span.file).collect();
     model.broken_beside_nodes.retain(|file| !uses::may_be_for_nodes(reader.sources.file(*file).bytes()));
 
-    let mut releases = Releases { ways: &ways, applied: Applied::of_mut(model) };
+    let mut releases = Releases { ways: &ways, applied: &mut model.applied };
     let mut rendered = render::all(reader, &mut objects, &charts, candidates, &mut releases);
     rendered.inputs.extend(dropped);
     releases.applied.not_rendered = rendered.failed_files(&reader.sources);
@@ -111,9 +110,9 @@ pub(crate) fn read(
         variant.name.clone_from(&made.folder);
         model.variants.made.insert(made.folder.clone(), variant);
     }
-    applied::targets::add(&reader.sources, &objects, &ways, Applied::of_mut(model));
+    applied::targets::add(&reader.sources, &objects, &ways, &mut model.applied);
     if reader.options.is_compared {
-        applied::secrets::add(&reader.sources, &objects, Applied::of_mut(model));
+        applied::secrets::add(&reader.sources, &objects, &mut model.applied);
         if reader.options.renderer.is_none() && charts.for_kafka().next().is_some() {
             let installs = installs::find(reader, candidates, &overlays, &objects);
             applied::unread_charts::add(reader, &charts, installs, model);
@@ -132,13 +131,12 @@ pub(crate) fn read(
         let (deployment, admission, mut doubts) = deployment::read(group, &mut unread, &mut left_out);
         let other_name = deployment.maker().and_then(|maker| rendered.other_names.get(maker));
         doubts.extend(other_name.map(|place| Cause::Code.may_change(Aspect::Names, *place)));
-        let at = model.deployments.push(deployment);
-        Inferred::of_mut(model).doubts.add_all(doubts, [Target::Deployment(at)]);
-        admission.add_to(model, at);
+        let at = model.deployments.push(Deployment { admission: Some(Box::new(admission)), ..deployment });
+        model.doubts.add_all(doubts, [Target::Deployment(at)]);
         deployed.push((at, group));
     }
-    Inferred::of_mut(model).guessed_releases.clone_from(&rendered.guessed_names);
-    let others = OtherAppliers::new(reader, &ways, !Applied::of(model).open_deployers.is_empty());
+    model.chart_notes.guessed_releases.clone_from(&rendered.guessed_names);
+    let others = OtherAppliers::new(reader, &ways, !model.applied.open_deployers.is_empty());
     operators::add(&deployed, &others, model, &mut left_out);
     reader.log.unread.append(&mut unread);
     reader.log.left_out.append(&mut left_out);

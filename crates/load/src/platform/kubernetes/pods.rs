@@ -9,7 +9,6 @@ use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use model::Phase;
 use model::storage::mounts::provider;
-use model::storage::rights::init_may_change_rights;
 use model::{Action, Pod, PodCommand, Probe, StatefulSet};
 
 /// Reads the pod of a workload. `main` is the index of its main process in the deployment.
@@ -37,7 +36,7 @@ pub(super) fn read<'m>(
     }
 
     let main_process = processes.iter().find(|process| process.phase == Phase::Main);
-    let is_prepared_by_init = main_process.is_some_and(init_may_change_rights);
+    let is_prepared_by_init = main_process.is_some_and(Process::init_may_change_rights);
 
     let mut hostname = spec.text("hostname");
     if hostname.is_none() && object.is("Pod") {

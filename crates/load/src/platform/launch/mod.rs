@@ -18,7 +18,6 @@ use calls::{Call, Verb};
 use list::NOT_FOLLOWED;
 use model::file_note::FileNote;
 use model::launch::{Disks, Launch, Start, StartOptions};
-use model::stage::Stages;
 use model::{DeploymentRef, Platform};
 use reading::budget::{Budget, beyond};
 use reading::compose::Basis;
@@ -76,20 +75,17 @@ fn add_launches(
     let ups = ups_by_project(routines);
     let of_hosts: HashSet<String> =
         model.deployments.iter().filter_map(|one| env_file_of_host(reader, one)).collect();
-    let earlier =
-        reader.options.earlier.into_iter().flat_map(|side| Inferred::of(side.model).launches.values());
+    let earlier = reader.options.earlier.into_iter().flat_map(|side| side.model.compose.launches.values());
     let earlier: HashMap<&str, &Launch> = earlier.map(|launch| (launch.key.as_str(), launch)).collect();
     let mut disks = KnownDisks { known: HashMap::default(), budget };
 
     for (at, first) in all {
-        let stages = Stages::of(model);
+        let stages = &model.compose.stages;
         let stage =
             stages.all.get(at).filter(|stage| stage.basis != Basis::User).map(|stage| stage.name.clone());
         let starts = stages.starts.get(at).map(|starts| starts.all.clone()).unwrap_or_default();
-        let was = stages
-            .earlier
-            .get(at)
-            .and_then(|was| Inferred::of(reader.options.earlier?.model).launches.get(was));
+        let was =
+            stages.earlier.get(at).and_then(|was| reader.options.earlier?.model.compose.launches.get(was));
         let Some(project) = model.deployments.get_mut(*at) else { continue };
         let ups = ups.get(first).map_or(&[][..], Vec::as_slice);
         if !budget.keep(ups.len() * size_of::<Start>()) {
@@ -121,7 +117,7 @@ fn add_launches(
         if is_compared {
             launch.starts = ups.iter().map(|up| disks.start(reader, project, *up, is_own(up.1))).collect();
         }
-        Inferred::of_mut(model).launches.insert(*at, launch);
+        model.compose.launches.insert(*at, launch);
     }
 }
 

@@ -7,7 +7,6 @@ use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
 use model::Platform;
 use model::launch::{Disks, StartOptions};
-use model::storage::locate::behind_mount;
 use reading::compose::Start;
 use reading::text::Holes as _;
 
@@ -61,7 +60,7 @@ pub(super) fn disks(reader: &Reader<'_>, project: &Deployment, options: &StartOp
         for process in &again.processes {
             for mount in &process.mounts {
                 let key = (process.name.to_string(), mount.path().to_owned());
-                disks.extend(behind_mount(&again, mount).map(|disk| (key, disk)));
+                disks.extend(again.behind_mount(mount).map(|disk| (key, disk)));
             }
         }
     }

@@ -9,7 +9,6 @@ use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::{known_starts, plain_values};
 use model::launch::StackDeploy;
-use model::stage::Stages;
 use model::{DeploymentRef, Platform};
 use named_files::{existing_paths, projects_with_files, words_in};
 use reading::compose::{self, Basis, ComposeOnly, Creates, Feature, Start};
@@ -38,7 +37,10 @@ pub(super) fn find_stacks(reader: &mut Reader<'_>, model: &mut Model) {
     for project in model.deployments.refs() {
         apply_rules_of_swarm(model, project, commands.get_mut(&project));
     }
-    Inferred::of_mut(model).stacks = commands;
+    for (at, command) in commands {
+        let Some(project) = model.deployments.get_mut(at) else { continue };
+        project.stack_deploy = Some(Box::new(command));
+    }
 }
 
 fn apply_rules_of_swarm(model: &mut Model, at: DeploymentRef, command: Option<&mut StackDeploy>) {
@@ -215,7 +217,7 @@ fn calls_by_project<'r>(
 
     let starts = reader.calls.iter().flat_map(RoutineCalls::compose_calls).filter(|call| call.is_start());
     let by_place: HashMap<Span, &ComposeCall> = starts.map(|call| (call.handover.place, call)).collect();
-    for (project, starts) in &Stages::of(model).starts {
+    for (project, starts) in &model.compose.stages.starts {
         for call in starts.all.iter().filter_map(|start| by_place.get(&start.place?)) {
             found.entry(*project).or_default().push(call);
         }
@@ -233,7 +235,7 @@ fn is_started_with_compose(model: &Model, project: DeploymentRef) -> bool {
 }
 
 fn compose_starts(model: &Model, project: DeploymentRef) -> impl Iterator<Item = &Start> {
-    let starts = Stages::of(model).starts.get(&project).into_iter().flat_map(|starts| &starts.all);
+    let starts = model.compose.stages.starts.get(&project).into_iter().flat_map(|starts| &starts.all);
     starts.filter(|start| !start.is_stack && start.creates != Creates::Nothing)
 }
 
@@ -243,7 +245,7 @@ fn skipped_variables(
     model: &Model,
     project: DeploymentRef,
 ) -> Option<Vec<(String, Span)>> {
-    let start = Stages::of(model).starts.get(&project)?.all.first().filter(|start| start.skips_dotenv)?;
+    let start = model.compose.stages.starts.get(&project)?.all.first().filter(|start| start.skips_dotenv)?;
     let content = reader.content(&path::child(&start.folder, ".env")).ok()?;
 
     let entries = dotenv::parse(FileId(0), &content).entries;

@@ -13,7 +13,6 @@ use knowledge::neighbour::variables::names_servers;
 use knowledge::neighbour::{Program, SPRING};
 use model::ClientKind;
 use model::size_limits::LimitUse;
-use model::stage::Stages;
 
 /// The `application*` files in one folder.
 pub(crate) struct SpringApplication {
@@ -74,7 +73,7 @@ pub(crate) fn read(
         let file = path::child(&folder, "application");
         for &at in builds.around(&file).iter().filter(|at| builds.has_module_of(**at, &file)) {
             if let Some((process, build)) = model.process(at).zip(builds.of(at)) {
-                let starts = Stages::of(model).starts.get(&at.deployment);
+                let starts = model.compose.stages.starts.get(&at.deployment);
                 application.add_run(at, Launch::of(reader, process, build, starts));
             }
         }

@@ -3,7 +3,6 @@
 use crate::base::lookups::voter_lists::agreed_voters;
 use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::{ClusterId, IdSource};
-use model::quorum::{self, may_be_controller};
 
 /// What speaks for an id, the strongest reason first.
 #[derive(Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -20,7 +19,7 @@ impl Support {
         let mut support = Support::default();
         for (node, id) in places {
             let is_on_disk = id.source == IdSource::Meta;
-            let is_of_controller = node.is_none_or(may_be_controller);
+            let is_of_controller = node.is_none_or(Node::may_be_controller);
 
             support.controller_disks += usize::from(is_on_disk && is_of_controller);
             support.disks += usize::from(is_on_disk);
@@ -36,6 +35,7 @@ pub(crate) fn quorum_size(cx: &OneCluster<'_>) -> Option<usize> {
     if !cx.listed().is_empty() {
         return agreed_voters(cx.members()).map(|ids| ids.len());
     }
-    let lists = Vec::from_iter(cx.members().filter(|node| may_be_controller(node)).map(quorum::addresses));
+    let lists =
+        Vec::from_iter(cx.members().filter(|node| node.may_be_controller()).map(Node::quorum_addresses));
     lists.iter().all(|list| list.as_ref().is_some_and(|all| all.len() == lists.len())).then_some(lists.len())
 }

@@ -144,7 +144,7 @@ impl<'m> Column<'_, 'm> {
             return None;
         }
         // Containers each have their own localhost.
-        let needs_peers = self.key == LISTENERS || is_between_brokers(node, listener.name);
+        let needs_peers = self.key == LISTENERS || node.is_between_brokers(listener.name);
         if address::is_loopback(common.value)
             && needs_peers
             && !model.may_share_host(node, common.nodes.first()?)

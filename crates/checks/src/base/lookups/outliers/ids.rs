@@ -7,7 +7,6 @@ use super::seats::{Seat, Seats};
 use crate::base::diagnostic::traits::Mistake;
 use crate::base::lookups::voter_lists::{free_id, lists_id_twice};
 use crate::base::prelude::*;
-use model::quorum::is_meant_as_controller;
 
 /// If both are set, Kafka wants the same number in them.
 const KEYS: [&str; 2] = ["node.id", "broker.id"];
@@ -80,7 +79,7 @@ impl<'a, 'm> Ids<'a, 'm> {
 
     /// With the reason. It may be the id that the node has.
     fn meant(&self, node: &Node) -> Option<(i32, String)> {
-        let is_listed = node.voters().is_some() && is_meant_as_controller(node);
+        let is_listed = node.voters().is_some() && node.is_meant_as_controller();
         let seat = self.seats.get(node).filter(|seat| seat.entry.id.is_some());
 
         if let Some(id) = id_on_disk(node) {

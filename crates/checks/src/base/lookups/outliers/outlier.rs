@@ -81,7 +81,7 @@ impl<'c, 'm> Peers<'c, 'm> {
     ) -> Peers<'c, 'm> {
         let nodes = cx
             .nodes(cluster)
-            .filter(|node| model::quorum::needs_controllers(node) && !is_left_to_operator(node, "node.id"))
+            .filter(|node| node.needs_controllers() && !is_left_to_operator(node, "node.id"))
             .collect();
         Peers { cx, cluster, earlier_ids, nodes }
     }

@@ -59,7 +59,7 @@ impl<'m> QuorumList<'m> {
     }
 
     fn initial_controllers(peers: &Peers<'_, 'm>) -> Option<QuorumList<'m>> {
-        let lists = Vec::from_iter(peers.iter().filter_map(|node| initial::entries(peers.cx.model, node)));
+        let lists = Vec::from_iter(peers.iter().filter_map(|node| initial::entries(node)));
         let entry = |one: &Asked<'m>| Entry { id: one.id, host: one.host(), port: one.port() };
         let [entries] =
             distinct(lists.iter().map(|list| distinct(list.iter().map(entry)))).try_into().ok()?;

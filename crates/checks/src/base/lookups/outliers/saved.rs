@@ -3,7 +3,7 @@
 use super::outlier::{Change, Outlier, Peers};
 use crate::base::diagnostic::traits::Mistake;
 use crate::base::prelude::*;
-use model::state::{address_in_files, address_of};
+use model::state::address_of;
 use reading::state::State;
 
 /// The id that all formatted directories of the node have.
@@ -43,7 +43,7 @@ impl<'m> Running<'m> {
     fn new(peers: &Peers<'_, '_>, state: &'m State) -> Running<'m> {
         let mut by_address: HashMap<String, Vec<NodeRef>> = HashMap::default();
         for node in peers.iter() {
-            if let Some(address) = address_in_files(node) {
+            if let Some(address) = node.address_in_files() {
                 by_address.entry(address).or_default().push(node.at);
             }
         }

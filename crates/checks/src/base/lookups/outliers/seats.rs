@@ -5,7 +5,6 @@
 use super::outlier::{Peers, is_filed_under};
 use super::quorum_list::{Entry, QuorumList};
 use crate::base::prelude::*;
-use model::quorum::is_meant_as_controller;
 
 pub(super) struct Seats<'m> {
     pub(super) list: QuorumList<'m>,
@@ -51,7 +50,7 @@ const SIGNS: [fn(&Seat<'_>) -> bool; 8] = [
 
 impl<'m> Seats<'m> {
     pub(super) fn assign(peers: &Peers<'_, 'm>, list: QuorumList<'m>) -> Seats<'m> {
-        let controllers = Vec::from_iter(peers.iter().filter(|node| is_meant_as_controller(node)));
+        let controllers = Vec::from_iter(peers.iter().filter(|node| node.is_meant_as_controller()));
         let mut open = candidates(peers, &controllers, &list);
         let is_whole = controllers.len() == list.entries.len();
         let shows_addresses = open.iter().any(Seat::by_address);

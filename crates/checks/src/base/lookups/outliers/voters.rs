@@ -9,7 +9,6 @@ use crate::base::lookups::dynamic_quorum::VOTERS;
 use crate::base::lookups::voter_lists::{Listed, agreed_voters, is_on_loopback};
 use crate::base::prelude::*;
 use knowledge::spelling::is_near;
-use model::quorum::is_meant_as_controller;
 
 struct Comparison<'a, 'm> {
     peers: &'a Peers<'a, 'm>,
@@ -75,7 +74,7 @@ impl<'m> Comparison<'_, 'm> {
     fn outlier(&self, list: &Listed<'m>) -> Option<Outlier<'m>> {
         // Kafka refuses a controller that is not in its list, and a broker that is.
         let is_voter = list.node.id().is_some_and(|id| self.reference.voters.get(id).is_some());
-        if is_voter != is_meant_as_controller(list.node) {
+        if is_voter != list.node.is_meant_as_controller() {
             return None;
         }
 
@@ -95,7 +94,7 @@ impl<'m> Comparison<'_, 'm> {
         }
 
         let is_outvoted = differences.iter().all(|difference| self.is_outvoted(difference));
-        let is_decided = if !is_meant_as_controller(node) {
+        let is_decided = if !node.is_meant_as_controller() {
             // A broker may already know the controllers that are to come.
             (self.controllers_agree || is_outvoted) && differences.iter().any(|one| one.expected().is_some())
         } else if list.voters.get(node.id()?).is_none() {
@@ -122,7 +121,7 @@ impl<'m> Comparison<'_, 'm> {
             Difference::Missing(voter) => 2 * self.witnesses.lists_with_id(voter) > self.lists,
             Difference::Extra(voter) => {
                 2 * self.witnesses.lists_with_id(voter) < self.lists
-                    && !self.witnesses.owner(voter).is_some_and(is_meant_as_controller)
+                    && !self.witnesses.owner(voter).is_some_and(Node::is_meant_as_controller)
             }
             Difference::Port { .. } | Difference::Host { .. } => true,
         }

@@ -13,7 +13,7 @@ pub(crate) fn may_exist(cx: &Context<'_>, from: ProcessRef, name: &str) -> bool 
 
 /// Is there a Service with this name, or may an overlay, a chart or a command make one?
 pub(crate) fn is_defined(cx: &Context<'_>, near: impl Deployed, name: &str) -> bool {
-    let mut doubts = cx.model.doubts(near, Aspect::Names);
+    let mut doubts = cx.model.doubts_about(near, Aspect::Names);
     cx.model.has_service(name)
         || doubts.any(|doubt| doubt.subject.as_ref().is_none_or(|start| name.starts_with(start)))
 }

@@ -7,7 +7,6 @@ use crate::base::wording::form::Form;
 use crate::base::wording::kafka_steps::has_format_step;
 use knowledge::script::{self, ClusterId, Format, harm};
 use model::ScriptFile;
-use model::links::initial::likely_formats;
 use reading::source::is_makefile;
 
 /// How the storage of an added node gets formatted.
@@ -29,7 +28,7 @@ impl Formatting {
         if new.process.is_some() || !new.is_kraft() || has_format_step(new) && new.formats.is_empty() {
             return Formatting::TakenCareOf;
         }
-        let formats = likely_formats(model, new);
+        let formats = new.likely_formats();
         let Some(format) = formats.first() else { return Formatting::Unknown };
 
         // Only the format commands that a playbook runs, or that start Kafka afterwards, are read.

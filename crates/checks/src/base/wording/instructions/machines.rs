@@ -13,11 +13,8 @@ use crate::base::wording::kafka_steps::{IF_USED_BEFORE, KafkaSteps};
 use crate::base::wording::stack::{STOP_SERVICE, deploy_stack, place_of};
 use crate::base::wording::start_variables::NodeStarts;
 use crate::base::wording::target::{AS_STARTED, ComposeCall, option_words};
+use model::BuildSource;
 use model::change::NodeChange;
-use model::inferred::Inferred;
-use model::project_name::ProjectName;
-use model::stage::Stage;
-use model::swarm::{deploy_command, is_in_swarm};
 use reading::compose::Basis;
 
 impl Instructions<'_> {
@@ -85,13 +82,13 @@ impl Instructions<'_> {
     pub(super) fn about_stack(&self, steps: &[Step<'_>]) -> Option<String> {
         let (model, sources) = (&self.after.model, &self.after.report.sources);
         let new = steps.iter().flat_map(Step::latest).next()?;
-        let mut line = if steps.iter().flat_map(Step::latest).any(|new| is_in_swarm(model, new)) {
+        let mut line = if steps.iter().flat_map(Step::latest).any(|new| model.is_in_swarm(new)) {
             "Wherever the steps below deploy the stack, add your usual options and variables.".to_owned()
         } else {
             format!(
                 "{} also deploys these files to Swarm. To update that stack, instead of each Compose \
                  command below, {}.",
-                place_of(sources, deploy_command(model, new.process?.deployment)?),
+                place_of(sources, model.stack_deploy(new.process?.deployment)?),
                 deploy_stack(model, sources, new)
             )
         };
@@ -113,7 +110,7 @@ impl Instructions<'_> {
     }
 
     fn is_built_elsewhere(&self, new: &Node) -> bool {
-        new.process.is_some_and(|at| Inferred::of(&self.after.model).built_elsewhere.contains(&at))
+        self.after.model.process_of(new).is_some_and(|process| process.build_source != BuildSource::Own)
     }
 
     /// A command that waits for one controller may never end.
@@ -164,8 +161,8 @@ impl Instructions<'_> {
         Some(match Form::in_revision(model, new) {
             Form::CpAnsible | Form::Workflow => return None,
             Form::Ansible => with_ansible(action, &nodes, &self.formatting(first)),
-            Form::Compose if is_in_swarm(model, new) => deploy_stack(model, &self.after.report.sources, new),
-            Form::Compose if Stage::of(model, new).is_some_and(|stage| stage.basis == Basis::Plain) => {
+            Form::Compose if model.is_in_swarm(new) => deploy_stack(model, &self.after.report.sources, new),
+            Form::Compose if model.stage_of(new.process).is_some_and(|stage| stage.basis == Basis::Plain) => {
                 "if it runs with the default values of its variables, use the command that started it"
                     .to_owned()
             }
@@ -199,7 +196,7 @@ impl Instructions<'_> {
     /// For earlier nodes of one project; `None` on a host.
     fn how_to_stop(&self, step: &Step<'_>, nodes: &[&Node]) -> Option<String> {
         let (model, first) = (&self.before.model, *nodes.first()?);
-        if is_in_swarm(model, first) {
+        if model.is_in_swarm(first) {
             return Some(format!(": for each, run {STOP_SERVICE}"));
         }
         if Form::in_revision(model, first) != Form::Compose {
@@ -260,7 +257,7 @@ impl Instructions<'_> {
     /// The name of an earlier node's container, if the files fix it.
     fn container(&self, old: &Node) -> String {
         let name = self.before.model.process_of(old).and_then(|process| process.instance.container_name());
-        let project = ProjectName::of(&self.before.model, old);
+        let project = self.before.model.project_name(old);
         let name = name.filter(|name| !project.is_some_and(|project| project.is_guessed_in(name.as_str())));
         argument(name.map_or("", Text::as_str), "CONTAINER").into_owned()
     }
@@ -302,7 +299,7 @@ fn titles(nodes: &[&Node]) -> String {
 
 /// Where to run Compose for `node`; nothing for the working directory.
 pub(super) fn place_for_compose(model: &Model, node: &Node) -> String {
-    let site = ProjectName::of(model, node).and_then(|name| name.site.as_ref());
+    let site = model.project_name(node).and_then(|name| name.site.as_ref());
     if let Some(site) = site.filter(|site| !site.working_directory.contains(HOLE)) {
         return format!(" in {} on its host", site.working_directory);
     }

@@ -20,8 +20,6 @@ use crate::base::context::revision::Revision;
 use crate::base::platform::applying::{Applying, Because};
 use crate::base::platform::rolling::{roll_together, workload};
 use crate::base::prelude::*;
-use model::project_name::ProjectName;
-use model::swarm::is_in_swarm;
 
 /// What it takes to word the steps of one cluster.
 #[derive(Debug)]
@@ -92,7 +90,7 @@ impl Instructions<'_> {
             None if old.process.is_none() => {
                 "Stop Kafka on the host that is being removed, and disable its service.".to_owned()
             }
-            None if is_in_swarm(model, old) => {
+            None if model.is_in_swarm(old) => {
                 "Remove its service: run `docker service rm STACK_SERVICE`.".to_owned()
             }
             None if self.has_heir_of_container(old) => format!(
@@ -183,5 +181,5 @@ fn once_each(lines: impl Iterator<Item = String>) -> Vec<String> {
 }
 
 fn service_in_project<'m>(model: &'m Model, node: &Node) -> Option<(&'m str, &'m str)> {
-    Some((ProjectName::of(model, node)?.name.as_deref()?, model.process_of(node)?.name.as_str()))
+    Some((model.project_name(node)?.name.as_deref()?, model.process_of(node)?.name.as_str()))
 }

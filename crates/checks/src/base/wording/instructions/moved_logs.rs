@@ -17,7 +17,6 @@ use crate::base::wording::start_variables::NodeStarts;
 use crate::base::wording::target::{ComposeCall, option_words};
 use model::EndpointKind;
 use model::storage::disks::DataDir;
-use model::storage::locate::{dir_at, has_guessed_name};
 
 const LOG: &str = "__cluster_metadata-0";
 const AS_ROOT: &str = " on the host, as root";
@@ -59,7 +58,7 @@ impl<'i> Instructions<'i> {
 
     fn list_in_words(&self, moved: &[MovedLog<'_>]) -> String {
         let dirs = join_names(&distinct(moved.iter().map(|log| log.to.to_string())));
-        let is_guess = moved.iter().any(|log| has_guessed_name(&self.after.model, log.new, &log.to));
+        let is_guess = moved.iter().any(|log| self.after.model.has_guessed_name(log.new, &log.to));
         let guess = if is_guess { " (the project's name is a guess)" } else { "" };
         format!("List meta.properties and {LOG} in {dirs}{guess}.{}", how_to_reach(moved))
     }
@@ -136,7 +135,7 @@ impl<'i> Instructions<'i> {
     }
 
     fn way_to_new(&self, log: &MovedLog<'i>) -> Option<Way<'i>> {
-        let seen = dir_at(&self.before.model, log.old, log.to.path);
+        let seen = self.before.model.dir_at(log.old, log.to.path);
         if seen.is_same(&log.to) == Some(true) || !seen.may_last() && !log.to.may_last() {
             return self.way_to_old(log);
         }

@@ -6,7 +6,6 @@ use crate::base::platform::applying::Because;
 use crate::base::prelude::*;
 use crate::base::wording::command::object_name;
 use crate::base::wording::manuals::{CONFLUENT_QUORUM, CONFLUENT_RESTART};
-use model::handling::Handling;
 use model::{Member, Operator};
 
 impl Instructions<'_> {
@@ -22,7 +21,7 @@ impl Instructions<'_> {
         };
 
         let mut lines = vec![self.apply(first)];
-        if cluster.later().any(|node| Handling::of(cluster.model, node.at).is_on_hold) {
+        if cluster.later().any(|node| node.handling.is_on_hold) {
             lines.push(format!(
                 "Reconciliation is paused: nothing happens until you remove the annotation {pause}."
             ));

@@ -11,7 +11,6 @@ use crate::base::wording::command::explained;
 use crate::base::wording::kafka_steps::{KafkaSteps, tool_sentence, tools_among};
 use crate::base::wording::on_disk::MOST_COMMANDS;
 use model::storage::disks::{DataDir, Disk};
-use model::storage::locate::has_guessed_name;
 
 /// The metadata log has the same topic id in every quorum. BusyBox's grep has no `--exclude-dir`.
 const IN_PARTITIONS: &str = "find -H DIR -name partition.metadata ! -path '*/__cluster_metadata-0/*' ! -path '*-stray/*' \
@@ -75,8 +74,8 @@ impl Instructions<'_> {
     }
 
     fn has_guessed_names(&self, log: &MovedLog<'_>) -> bool {
-        has_guessed_name(&self.before.model, log.old, &log.from)
-            || has_guessed_name(&self.after.model, log.new, &log.to)
+        self.before.model.has_guessed_name(log.old, &log.from)
+            || self.after.model.has_guessed_name(log.new, &log.to)
     }
 }
 

@@ -6,9 +6,7 @@ use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
 use crate::base::wording::form::Form;
 use knowledge::image::DataKind;
-use model::storage::dirs::{dirs, log_dirs_setting};
-use model::storage::keeper::image_volumes;
-use model::storage::mounts::{has_named_mount, is_at_or_below};
+use model::storage::mounts::is_at_or_below;
 
 pub(super) const USUAL_FOLDER: &str = "/var/lib/kafka";
 
@@ -41,7 +39,7 @@ impl<'a> Data<'a> {
 
     /// Where to mount a new volume: at the folder in which the image expects data.
     pub(super) fn home(&self) -> &str {
-        match (image_facts(self.node).data, self.dirs) {
+        match (self.node.image_facts.data, self.dirs) {
             (Some(data), _) => data.folder,
             // It is unknown how this image takes another path.
             (None, [only]) => only,
@@ -51,7 +49,7 @@ impl<'a> Data<'a> {
 
     /// Does a volume that the image declares hide a part of one at `target`?
     pub(super) fn is_hidden(&self, target: &str) -> bool {
-        image_volumes(self.node).any(|own| own != target && is_at_or_below(own, target))
+        self.node.image_volumes().any(|own| own != target && is_at_or_below(own, target))
     }
 
     pub(super) fn is_below(&self, folder: &str) -> bool {
@@ -78,7 +76,7 @@ impl<'a> Data<'a> {
         if self.is_below(folder) {
             return None;
         }
-        Some(match dirs(self.node)?.as_slice() {
+        Some(match self.node.data_dirs()?.as_slice() {
             [_] => move_dirs(self.node, "", |_| Some(folder.to_owned())),
             _ => self.move_below(folder, ""),
         })
@@ -88,7 +86,7 @@ impl<'a> Data<'a> {
     fn point_to(&self, folder: &str) -> Advice {
         let is_set = ["log.dirs", "log.dir"].iter().any(|key| self.node.settings.get(key).is_some());
         if is_set || self.node.entry.as_ref().is_none_or(|entry| !entry.complete) {
-            return format!("Make sure that {} points to {folder}.", log_dirs_setting(self.node)).into();
+            return format!("Make sure that {} points to {folder}.", self.node.log_dirs_setting()).into();
         }
         Assignments::one(self.node, "log.dirs", folder).advice()
     }
@@ -101,12 +99,12 @@ impl<'a> Data<'a> {
 
     /// Does the home folder have a volume or a host folder already?
     pub(super) fn is_home_kept(&self, process: &Process) -> bool {
-        self.at_home(process).is_some() && has_named_mount(process, self.home())
+        self.at_home(process).is_some() && process.has_named_mount(self.home())
     }
 
     /// If the image has no data folder, only a host folder can have the right owner.
     pub(super) fn needs_host_folder(&self, old: Option<&Mount>) -> bool {
-        let is_absent = image_facts(self.node).data.is_some_and(|data| data.kind == DataKind::Absent);
+        let is_absent = self.node.image_facts.data.is_some_and(|data| data.kind == DataKind::Absent);
         is_absent && !old.is_some_and(|mount| matches!(mount.source, MountSource::Bind(..)))
     }
 
@@ -129,7 +127,7 @@ impl<'a> Data<'a> {
 
     /// A name that tells `dir` apart from the others on its new disk. Nodes on a host share that disk.
     fn short_name(&self, dir: &str) -> String {
-        let is_only = self.node.process.is_some() && dirs(self.node).is_some_and(|all| all.len() == 1);
+        let is_only = self.node.process.is_some() && self.node.data_dirs().is_some_and(|all| all.len() == 1);
         if is_only {
             return "kafka".to_owned();
         }

@@ -10,8 +10,6 @@ use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
 use container::in_container;
 use data::{Data, USUAL_FOLDER};
-use model::storage::locate::dir_at;
-use model::storage::volumes::is_shared;
 use pod::{in_bitnamis_values, in_pod};
 use reading::container::MountKind;
 
@@ -97,14 +95,14 @@ pub(crate) fn word(cx: &Context<'_>, disk: &KeepDisk) -> Advice {
 pub(crate) fn leaves_files_in_place(cx: &Context<'_>, disk: &KeepDisk) -> bool {
     let Some(data) = Data::of(cx, disk) else { return false };
     let Some(process) = cx.process_of(data.node) else { return false };
-    let lasts = |dir: &String| dir_at(cx.model, data.node, dir).lasts();
+    let lasts = |dir: &String| cx.model.dir_at(data.node, dir).lasts();
     let has_free_mounts = !matches!(data.form, Form::Strimzi | Form::ConfluentOperator | Form::BitnamiValues);
     let keeps_volume = data.carrier(process).is_some() && !needs_own_volume(cx, &data);
     has_free_mounts && keeps_volume && data.dirs.iter().all(lasts)
 }
 
 fn needs_own_volume(cx: &Context<'_>, data: &Data<'_>) -> bool {
-    data.meant.is_some_and(|path| is_shared(cx.model, data.node, path))
+    data.meant.is_some_and(|path| cx.model.is_volume_shared(data.node, path))
 }
 
 fn on_host(data: &Data<'_>) -> Advice {

@@ -8,7 +8,6 @@ use crate::base::wording::form::Form;
 use crate::base::wording::start_variables::{NodeStarts, StartVariables};
 use crate::base::wording::target::{compose_options, namespace};
 use crate::base::wording::tools::is_made_up;
-use model::swarm::is_in_swarm;
 use model::{Operator, Phase};
 use reading::source::Sources;
 
@@ -101,7 +100,7 @@ impl Entrance<'_> {
     fn with_compose(&self, action: &str, preamble: &mut Preamble) -> Option<String> {
         let project = self.model.deployment_of(self.node.process)?;
         let service = self.model.process_of(self.node)?.name.as_str();
-        if self.form() != Form::Compose || is_in_swarm(self.model, self.node) || !is_name(service) {
+        if self.form() != Form::Compose || self.model.is_in_swarm(self.node) || !is_name(service) {
             return None;
         }
 
@@ -120,7 +119,7 @@ impl Entrance<'_> {
     fn container(&self, preamble: &mut Preamble) -> String {
         let name = match self.model.process_of(self.node) {
             // Swarm ignores `container_name`.
-            Some(process) if !is_in_swarm(self.model, self.node) => process.instance.container_name(),
+            Some(process) if !self.model.is_in_swarm(self.node) => process.instance.container_name(),
             _ => None,
         };
         let meaning = "the container of that broker, as docker ps lists it";

@@ -7,7 +7,6 @@ use crate::base::prelude::*;
 use crate::base::wording::container::Wording;
 use crate::rules::address::for_others;
 use model::links::Barrier;
-use model::port_variables::{may_forward, to_listeners};
 
 impl<'m> Look<'_, 'm> {
     /// KL227: a listener that is there for the host, with a name for containers. The host may have that name in `/etc/hosts`.
@@ -69,8 +68,8 @@ impl<'m> Look<'_, 'm> {
             || !self.in_one_project
             || !self.cx.model.is_nobodys(deployment, host)
             || advertised.setting.origin == Origin::Image
-            || !matches!(to_listeners(self.cx.model, node, port, &[advertised.opened]), Through::No)
-            || may_forward(self.cx.model, deployment, port)
+            || !matches!(self.cx.model.through_to_listeners(node, port, &[advertised.opened]), Through::No)
+            || self.cx.model.may_forward(deployment, port)
             || port != own
         {
             return None;

@@ -6,8 +6,7 @@ use crate::base::prelude::*;
 use crate::rules::address::{only_exposed, only_inner_published, publish_fix};
 use model::connections::on_port;
 use model::is_local;
-use model::links::{Barrier, is_forwarded};
-use model::port_variables::{may_forward, to_listeners};
+use model::links::Barrier;
 
 impl<'m> Look<'_, 'm> {
     /// KL226, KL241: the host's address, with a port that does not lead to the listener.
@@ -28,7 +27,7 @@ impl<'m> Look<'_, 'm> {
         let published = process.instance.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own));
         // A name without dots may mean anything.
         let is_machine = to_machine || address::is_ip(host) || host.contains('.');
-        let (what, entry) = match to_listeners(self.cx.model, node, port, &[advertised.opened]) {
+        let (what, entry) = match self.cx.model.through_to_listeners(node, port, &[advertised.opened]) {
             Through::To(p, _)
                 if !is_local(p)
                     && matches!(
@@ -56,7 +55,7 @@ impl<'m> Look<'_, 'm> {
                 return None;
             }
             Through::To(p, target) => (self.led_astray(node, port, target), Some(p)),
-            Through::No if is_forwarded(self.cx.model, node, port) => return None,
+            Through::No if self.cx.model.is_forwarded(node, port) => return None,
             Through::No => {
                 let elsewhere = published.filter(|p| p.published.is_some_and(|r| r.end != 0));
                 match elsewhere {
@@ -71,7 +70,7 @@ impl<'m> Look<'_, 'm> {
                         Some(p),
                     ),
                     // Another service may forward this port. Programs inside the container use the listener's own port.
-                    None if may_forward(self.cx.model, node.process?.deployment, port) => return None,
+                    None if self.cx.model.may_forward(node.process?.deployment, port) => return None,
                     None if published.is_some()
                         && to_machine
                         && port == own
@@ -93,7 +92,7 @@ impl<'m> Look<'_, 'm> {
         };
         let mut ports =
             published.and_then(|entry| entry.published).map(|range| range.start).into_iter().chain([port]);
-        if host.contains(".ngrok.") || ports.any(|port| is_forwarded(self.cx.model, node, port)) {
+        if host.contains(".ngrok.") || ports.any(|port| self.cx.model.is_forwarded(node, port)) {
             return None;
         }
 
@@ -148,7 +147,7 @@ impl<'m> Look<'_, 'm> {
                     .is_some()
             };
             !process.instance.ports.iter().any(|p| p.publishes(port))
-                && (may_forward(self.cx.model, at.deployment, port) || port == own && others())
+                && (self.cx.model.may_forward(at.deployment, port) || port == own && others())
         };
         let mut publish = match published
             .and_then(|p| p.published)
@@ -193,7 +192,7 @@ impl<'m> Look<'_, 'm> {
 
     /// Does the broker talk to itself on this listener, while clients have another one?
     fn is_for_itself(&self, node: &Node, advertised: &AdvertisedListener<'_>, port: u16) -> bool {
-        is_between_brokers(node, advertised.listener.name)
+        node.is_between_brokers(advertised.listener.name)
             && node.advertised_listeners().len() > 1
             && self.callers.on_host(port).is_none()
     }

@@ -14,7 +14,6 @@ use super::{mixed_up, moved_port};
 use crate::base::faults::misspelt_host;
 use crate::base::lookups::projects::{Projects, in_one_project};
 use crate::base::prelude::*;
-use model::connections::default_host;
 use model::links::Barrier;
 use model::links::Way;
 use own_port::unopened_port;
@@ -30,7 +29,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     };
     for node in cx.nodes(cluster).filter(|n| n.serves_clients()) {
         for advertised in node.advertised_listeners() {
-            let between = is_between_brokers(node, advertised.listener.name);
+            let between = node.is_between_brokers(advertised.listener.name);
             let mut found = look.listener(node, &advertised, between);
             if found.is_empty() {
                 found.extend(misspelt_host::judge(
@@ -162,7 +161,7 @@ impl<'m> Look<'_, 'm> {
     fn known_as(&self, node: &'m Node, peer: &'m Node) -> Option<&'m str> {
         match self.cx.process_of(node) {
             Some(_) => {
-                let name = default_host(self.cx.model, node)?.known()?;
+                let name = self.cx.model.default_host(node)?.known()?;
                 (self.cx.model.resolve_from(peer.process, name) == Resolved::Node(node)).then_some(name)
             }
             None => node.voters()?.1.get(node.id()?)?.host().filter(|host| !address::stays_on_machine(host)),

@@ -5,7 +5,6 @@ use crate::base::english::own_address;
 use crate::base::prelude::*;
 use model::connections::{Route, on_port};
 use model::links::Barrier;
-use model::port_variables::to_listeners;
 
 impl<'m> Look<'_, 'm> {
     /// KL226: the node's own name, with a port that it does not open.
@@ -31,7 +30,7 @@ impl<'m> Look<'_, 'm> {
             Some((peer, Barrier::WrongPort { through: None, .. })) => Some(peer),
             _ => None,
         };
-        let from_host = match to_listeners(self.cx.model, node, port, &[advertised.opened]) {
+        let from_host = match self.cx.model.through_to_listeners(node, port, &[advertised.opened]) {
             Through::To(p, target) if target == own => Some(p),
             Through::Unknown if !(between && self.cx.model.platform(node.process).has_flat_network()) => {
                 return None;
@@ -102,6 +101,6 @@ fn is_reached_directly(node: &Node, advertised: &AdvertisedListener<'_>) -> bool
         .filter(|v| v.host() == advertised.listener.host());
     let (Some(own), None) = (here.next(), here.next()) else { return false };
     own.id == node.id()
-        && is_between_brokers(node, advertised.listener.name)
+        && node.is_between_brokers(advertised.listener.name)
         && node.controller_listeners().unwrap_or_default().iter().any(|l| l.port() == own.port())
 }

@@ -19,7 +19,6 @@ use crate::base::outcome::{
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use model::links::{Barrier, Gap, Link, Way};
-use model::quorum::is_meant_as_controller;
 
 const NAMES: &str = "controller.listener.names";
 
@@ -82,7 +81,7 @@ fn closed_ports(cx: &Subject<'_>) -> Sink {
         );
         if let Some(to) = link.to
             && is_closed
-            && is_meant_as_controller(to)
+            && to.is_meant_as_controller()
             && !differs_from_own_entry(link, to)
             && !dynamic_quorum::has_other_port(cx, link)
         {

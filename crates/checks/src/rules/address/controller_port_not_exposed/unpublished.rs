@@ -9,7 +9,6 @@ use crate::rules::address::only_exposed;
 use crate::rules::address::publish_fix::publish;
 use model::is_local;
 use model::links::{Barrier, Link, Source};
-use model::port_variables::client_port_variable;
 
 const KEYS: [&str; 2] = ["ports", "controller.quorum.voters"];
 
@@ -86,7 +85,7 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
             "kraftlint assumes that {host} is a machine, because no container has that name."
         ));
     }
-    if let Some(name) = client_port_variable(cx.model, node) {
+    if let Some(name) = cx.model.client_port_variable(node) {
         finding = finding.severity(Severity::Warning).advise(format!(
             "kraftlint assumes that {name} is not {container_port}, because clients use that port."
         ));

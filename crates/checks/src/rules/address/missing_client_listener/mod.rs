@@ -5,10 +5,9 @@
 pub(crate) mod odd_one;
 
 use crate::base::prelude::*;
-use model::links::runs;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let is_known = |node: &&Node| node.is_broker() && runs(cx.model, node) && has_known_listeners(node);
+    let is_known = |node: &&Node| node.is_broker() && cx.model.runs(node) && has_known_listeners(node);
     let brokers: Vec<&Node> = cx.members().filter(is_known).collect();
     // With one listener each, all of them are for the brokers themselves (KL232).
     if brokers.len() < 2 || brokers.iter().all(|node| node.broker_listeners().is_none_or(|all| all.len() < 2))

@@ -5,7 +5,6 @@
 use crate::base::lookups::outliers::majority::Majority;
 use crate::base::prelude::*;
 use knowledge::kafka::jaas;
-use model::links::runs;
 
 const UNREACHABLE: &str = "Clients that reach the other brokers cannot reach this one, so they cannot use the partitions that it \
      leads.";
@@ -20,7 +19,7 @@ struct Aspect<'m> {
 }
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let brokers = || cx.members().filter(|node| node.is_broker() && runs(cx.model, node));
+    let brokers = || cx.members().filter(|node| node.is_broker() && cx.model.runs(node));
     // With one listener each, all of them are for the brokers themselves.
     let Some(first) = brokers().find(|node| node.broker_listeners().is_some_and(|all| all.len() > 1)) else {
         return;

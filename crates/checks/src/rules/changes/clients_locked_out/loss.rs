@@ -4,7 +4,6 @@ use super::changed_line::{self, Users};
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::rollout::peer::mechanisms;
-use model::connections::way_in;
 use model::{Answer, Login, Misfit, Through, is_local};
 
 pub(super) enum Loss<'m> {
@@ -104,7 +103,7 @@ fn has_same_port(
             || old.opened.port() == new.opened.port();
     }
     let Some(port) = old.opened.port() else { return old.opened.name == new.opened.name };
-    let outside = way_in(&cx.before.model, pair.old, port).zip(way_in(cx.model, pair.new, port));
+    let outside = cx.before.model.way_in(pair.old, port).zip(cx.model.way_in(pair.new, port));
     new.opened.port() == Some(port) && outside.is_none_or(|(was, is)| was.port == is.port)
 }
 
@@ -118,10 +117,7 @@ fn unpublished_port(
     let (host, port) = (new.listener.host.as_str(), new.listener.port()?);
     let Through::To(earlier, _) = cx.before.model.through(pair.old, port) else { return None };
     let is_of_container = address::is_wildcard(host) || cx.process_of(pair.new)?.is_called(host);
-    if old.listener.host.as_str() != host
-        || is_of_container
-        || model::links::is_forwarded(cx.model, pair.new, port)
-    {
+    if old.listener.host.as_str() != host || is_of_container || cx.model.is_forwarded(pair.new, port) {
         return None;
     }
 

@@ -5,17 +5,17 @@ use crate::base::prelude::*;
 use crate::rules::changes::undo::EVEN_AS_UNDO;
 use knowledge::image::dockerfile;
 use model::storage::disks::DataDir;
-use model::storage::keeper::{Keeper, image_volume_at, image_volumes, keeper};
+use model::storage::keeper::Keeper;
 
 pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let Pair { old, new } = pair;
     let (declared, process) = (dockerfile::volumes(new.built.as_ref()?), cx.process_of(new)?);
     let is_covered =
-        |dir: &DataDir<'_>| dir.lasts() && matches!(keeper(new, process, dir.path), Keeper::Image);
+        |dir: &DataDir<'_>| dir.lasts() && matches!(new.keeper(process, dir.path), Keeper::Image);
     let dir = cx.changed_dirs(pair).lost.into_iter().find(is_covered)?;
 
-    let (folder, mount) = (image_volume_at(new, dir.path)?, process.mount_at(dir.path)?);
-    if image_volumes(old).any(|earlier| earlier == folder) {
+    let (folder, mount) = (new.image_volume_at(dir.path)?, process.mount_at(dir.path)?);
+    if old.image_volumes().any(|earlier| earlier == folder) {
         return None;
     }
     let written = declared.iter().find(|path| path.as_str().trim_end_matches('/') == folder)?;

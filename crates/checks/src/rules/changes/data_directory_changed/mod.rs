@@ -14,9 +14,8 @@ use super::undo::{EVEN_AS_UNDO, accept_if_data_is_in, accept_if_own_disk, accept
 use crate::base::changes::view::{ChangedDirs, Pair};
 use crate::base::prelude::*;
 use crate::base::wording::{old_disks, old_place};
-use model::project_name::{NameSource, ProjectName};
+use model::project_name::NameSource;
 use model::storage::disks::{DataDir, Disk};
-use model::storage::locate::has_guessed_name;
 use model::storage::mounts::is_at_or_below;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
@@ -105,8 +104,8 @@ fn undo_or_keep(
 fn moved(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, from: &DataDir<'_>, to: &DataDir<'_>) -> Finding {
     let content = if from.has_partitions { "data" } else { "metadata log" };
     let remark = if to.lasts() { "" } else { ", where files may be lost at a restart" };
-    let was_guessed = has_guessed_name(&cx.before.model, old, from);
-    let guess = if was_guessed || has_guessed_name(cx.model, new, to) { options::GUESS } else { "" };
+    let was_guessed = cx.before.model.has_guessed_name(old, from);
+    let guess = if was_guessed || cx.model.has_guessed_name(new, to) { options::GUESS } else { "" };
     let message = format!("the {content} directory of {new} changes from {from} to {to}{remark}{guess}");
 
     // If the path is the same, it is the mount that has changed.
@@ -145,7 +144,7 @@ fn moved(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, from: &DataDir<'_>, to
 
 /// Where a script now runs the project in a folder that gives it another name, and the folder that it had.
 fn other_folder_on_host<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'_>) -> Option<(Span, &'m str)> {
-    let (was, is) = (ProjectName::of(&cx.before.model, old)?, ProjectName::of(cx.model, new)?);
+    let (was, is) = (cx.before.model.project_name(old)?, cx.model.project_name(new)?);
     if was.name == is.name || [was, is].iter().any(|project| project.source != NameSource::HostFolder) {
         return None;
     }

@@ -4,8 +4,8 @@ use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::advice::TO_MOVE;
 use crate::rules::changes::undo::accept_if_new_place_has;
-use model::launch::{Launch, Start};
-use model::project_name::{NameSource, ProjectName};
+use model::launch::Start;
+use model::project_name::NameSource;
 
 /// The end of a message that has the name of such a volume.
 pub(super) const GUESS: &str = " (the project's name is a guess)";
@@ -13,13 +13,13 @@ pub(super) const GUESS: &str = " (the project's name is a guess)";
 pub(super) fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
     let before = &cx.before.model;
     let service = before.process_of(old)?.name.to_string();
-    let project = ProjectName::of(before, old)?;
+    let project = before.project_name(old)?;
     // The disks of a start are named after the local folder. With that on the host, the nodes' own disks say more.
-    let later = ProjectName::of(cx.model, new)?;
+    let later = cx.model.project_name(new)?;
     let is_on_host = [project, later].iter().any(|one| one.source == NameSource::HostFolder);
     let is_guess = [project, later].iter().any(|one| one.source != NameSource::Stated);
 
-    for (was, is) in replaced(&Launch::of(before, old)?.starts, &Launch::of(cx.model, new)?.starts) {
+    for (was, is) in replaced(&before.launch_of(old)?.starts, &cx.model.launch_of(new)?.starts) {
         if is_on_host && !later.is_guess() && was.options.env_files == is.options.env_files {
             continue;
         }

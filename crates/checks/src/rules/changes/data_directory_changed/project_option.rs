@@ -8,8 +8,6 @@ use crate::base::prelude::*;
 use crate::rules::changes::advice::TO_MOVE;
 use crate::rules::changes::undo::accept_if_new_place_has;
 use model::deploy::{Project, Start};
-use model::handling::Handling;
-use model::project_name::ProjectName;
 use model::storage::disks::Disk;
 
 /// The name of a project, and the unknown variables in it.
@@ -24,15 +22,12 @@ pub(super) fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<F
     let key = volume_of_project(before, old)?;
     volume_of_project(cx.model, new)?;
 
-    let deploys = &Handling::of(cx.model, new.at).deploys;
+    let deploys = &new.handling.deploys;
     let all_starts = deploys.iter().flat_map(|deploy| &deploy.starts);
     let still_started: HashSet<Name<'_>> =
         all_starts.filter_map(|start| name(cx.model, new, start)).collect();
-    let earlier: HashMap<&str, &[Start]> = Handling::of(before, old.at)
-        .deploys
-        .iter()
-        .map(|one| (one.routine.as_str(), one.starts.as_slice()))
-        .collect();
+    let earlier: HashMap<&str, &[Start]> =
+        old.handling.deploys.iter().map(|one| (one.routine.as_str(), one.starts.as_slice())).collect();
 
     for deploy in deploys.iter().filter(|deploy| !deploy.is_trial) {
         let old_starts =
@@ -65,7 +60,7 @@ fn name<'m>(model: &'m Model, node: &Node, start: &'m Start) -> Option<Name<'m>>
     match start.project.as_ref()? {
         Project::Named { name, variables } => Some(Name { text: name, variables }),
         Project::Default => {
-            let project = ProjectName::of(model, node).filter(|project| !project.is_guess())?;
+            let project = model.project_name(node).filter(|project| !project.is_guess())?;
             Some(Name { text: project.name.as_deref()?, variables: &[] })
         }
     }

@@ -5,7 +5,6 @@ use crate::base::prelude::*;
 use crate::rules::changes::advice::TO_MOVE;
 use crate::rules::changes::undo::accept_if_new_place_has;
 use model::storage::disks::{DataDir, Disk};
-use model::storage::locate::dirs_with_variables;
 use model::storage::partly_known::normalise;
 
 pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
@@ -15,8 +14,7 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         return None;
     }
 
-    let (old_dirs, new_dirs) =
-        (dirs_with_variables(&cx.before.model, old), dirs_with_variables(cx.model, new));
+    let (old_dirs, new_dirs) = (cx.before.model.dirs_with_variables(old), cx.model.dirs_with_variables(new));
     let has_same_mounts = has_same_data_mounts(cx, pair);
     let differ = |was: &DataDir<'_>, is: &DataDir<'_>| match (&was.disk, &is.disk) {
         // `${DATA}/a` may be on any mount of the container, but it is never `${DATA}/b`.

@@ -10,7 +10,6 @@ use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
 use crate::base::wording::old_disks;
 use model::change::ClusterChange;
-use model::stage::Stage;
 use successors::{Successors, own_folder};
 
 const EMPTY_MAJORITY: &str =
@@ -105,7 +104,7 @@ fn removed(cx: &WholeChange<'_>, lost: &[&Node], message: String) -> Option<Find
         _ => own_folder(first),
     };
 
-    let of_stage = Stage::of(model, first).map(|stage| path::join(folder, &stage.name));
+    let of_stage = model.stage_of(first.process).map(|stage| path::join(folder, &stage.name));
 
     let mut finding = cx.deleted(Code::KL970, place, of_stage.as_deref().unwrap_or(folder), name, message);
     finding.deletion.as_mut()?.in_all_stages = of_stage.map(|_| path::join(folder, name));

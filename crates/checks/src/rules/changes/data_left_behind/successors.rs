@@ -2,9 +2,7 @@
 
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
-use model::change::{disks, machine_names};
-use model::project_name::ProjectName;
-use model::stage::{Stage, StageKind, Stages};
+use model::stage::{Stage, StageKind};
 use reading::by_name;
 use reading::compose::{Basis, Start};
 use reading::source::Sources;
@@ -52,17 +50,18 @@ impl<'c, 'm> Successors<'c, 'm> {
             let Some(new) = node.after else { continue };
             let folder = own_folder(new);
             // No command starts a base that has only now become a stage, so nothing shows that it gets any disk.
-            let is_assumed = Stage::of(model, new).is_some_and(|stage| stage.kind == StageKind::Assumed);
+            let is_assumed =
+                model.stage_of(new.process).is_some_and(|stage| stage.kind == StageKind::Assumed);
             if is_assumed && node.before.is_none() {
                 continue;
             }
-            for disk in disks(model, new) {
+            for disk in model.disks_of(new) {
                 for target in targets(model, new).into_iter().flatten().filter(|_| node.before.is_some()) {
                     signs.insert(Sign::SameProject { folder, target, disk: disk.clone(), id: new.id() });
                 }
                 signs.insert(match node.before {
                     Some(_) => Sign::Alternative { folder, disk, id: new.id() },
-                    None => Sign::NewOwner { disk, machine: machine_names(new) },
+                    None => Sign::NewOwner { disk, machine: new.machine_names() },
                 });
             }
             if node.before.is_some() && model.keeps_data(new) {
@@ -96,7 +95,7 @@ impl<'c, 'm> Successors<'c, 'm> {
 
     fn signs_of(&self, old: &'m Node) -> Vec<Sign<'m>> {
         let (model, sources) = (&self.cx.before.model, &self.cx.before.report.sources);
-        let (folder, disks) = (own_folder(old), disks(model, old));
+        let (folder, disks) = (own_folder(old), model.disks_of(old));
         let mut signs = Vec::new();
 
         if let Some(process) = model.process_of(old) {
@@ -110,17 +109,18 @@ impl<'c, 'm> Successors<'c, 'm> {
             signs.push(Sign::Template { file: sources.name(old.anchor.file) });
         }
         // Another stage has disks of the same names, but not this data.
-        let is_stage = Stage::of(model, old)
+        let is_stage = model
+            .stage_of(old.process)
             .is_some_and(|stage| !stage.name.is_empty() && stage.basis != Basis::BaseAlone);
         let target = only_target(model, old);
-        if Stage::of(model, old).is_some_and(is_for_development)
+        if model.stage_of(old.process).is_some_and(is_for_development)
             && target.as_ref().is_some_and(Target::is_local)
         {
             signs.extend(original(model, sources, old));
         }
         let target = target.filter(|_| only_has_own_overlay(model, old));
         for disk in disks {
-            signs.push(Sign::NewOwner { disk: disk.clone(), machine: machine_names(old) });
+            signs.push(Sign::NewOwner { disk: disk.clone(), machine: old.machine_names() });
             signs.extend(target.clone().map(|target| Sign::SameProject {
                 folder,
                 target,
@@ -135,10 +135,10 @@ impl<'c, 'm> Successors<'c, 'm> {
 
 /// Whether only an overlay sets the node's stage apart. Values of its own usually mean another machine.
 fn only_has_own_overlay(model: &Model, node: &Node) -> bool {
-    let Some((stage, project)) = Stage::of(model, node).zip(model.deployment_of(node.process)) else {
+    let Some((stage, project)) = model.stage_of(node.process).zip(model.deployment_of(node.process)) else {
         return false;
     };
-    let starts = node.process.and_then(|at| Stages::of(model).starts.get(&at.deployment));
+    let starts = node.process.and_then(|at| model.compose.stages.starts.get(&at.deployment));
     let has_values = starts.is_some_and(|starts| starts.all.iter().any(Start::has_values));
     stage.own_file.is_some_and(|file| project.files.contains(&file)) && !has_values
 }
@@ -160,14 +160,14 @@ impl Target<'_> {
 
 /// Where each command starts the node's Compose project. An entry is `None` if it is not known which machine that is.
 fn targets<'m>(model: &'m Model, node: &Node) -> Vec<Option<Target<'m>>> {
-    let Some((project, process)) = ProjectName::of(model, node).zip(node.process) else { return Vec::new() };
+    let Some((project, process)) = model.project_name(node).zip(node.process) else { return Vec::new() };
     let target = |hosts| Target {
         project: project.name.as_deref().unwrap_or_default(),
         hosts,
         directory: project.site.as_ref().map(|site| site.folder.as_str()),
     };
 
-    let starts = Stages::of(model).starts.get(&process.deployment).map_or(&[][..], |starts| &starts.all);
+    let starts = model.compose.stages.starts.get(&process.deployment).map_or(&[][..], |starts| &starts.all);
     let mut targets = Vec::new();
     for start in starts.iter().filter(|start| start.is_remote || start.is_stack) {
         if is_repeated(start, starts) {

@@ -6,7 +6,7 @@ use crate::rules::changes::together::once;
 use model::handling::Handling;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
-    out.extend(once(cx.pairs_with_data(), |pair| judge(cx, pair)));
+    out.extend(once(cx.pairs_with_data(), judge));
 }
 
 /// KL017 finds the same command without the earlier revision, and says less about it.
@@ -18,8 +18,8 @@ pub(crate) fn hide_repeats(found: &mut [Finding], of_change: &[Finding]) {
     }
 }
 
-fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
-    let (before, after) = (Handling::of(&cx.before.model, old.at), Handling::of(cx.model, new.at));
+fn judge(Pair { old, new }: Pair<'_>) -> Option<Finding> {
+    let (before, after) = (&old.handling, &new.handling);
     let erasure = after.erasure.as_ref().filter(|_| before.erasure.is_none())?;
 
     let message = format!("this change deletes the data directory {}", erasure.dir);

@@ -4,7 +4,6 @@ use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::together::once_per_place;
 use model::deploy::{Deploy, Removal, Removed};
-use model::handling::Handling;
 
 const LOST: &str = "Its topics, messages and committed offsets are lost.";
 
@@ -15,7 +14,7 @@ const CALLS_RESET: &str = "Each deploy then loses messages. It calls a script or
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let mut found = Vec::new();
     for Pair { old, new } in cx.pairs_with_data() {
-        let (before, after) = (Handling::of(&cx.before.model, old.at), Handling::of(cx.model, new.at));
+        let (before, after) = (&old.handling, &new.handling);
         // `command` reports the scripts that start Kafka itself.
         let is_at_start =
             |removal: &Removal| after.erasure.as_ref().is_some_and(|one| one.place.contains(removal.place));

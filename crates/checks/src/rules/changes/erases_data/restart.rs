@@ -11,7 +11,6 @@ use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::platform::rolling::{is_erased_by_restart, leaves_container_data};
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms_in_revision;
-use model::spread::spans_machines;
 
 /// Can a restart erase data? Only then does this rule need to know the restarts.
 pub fn has_data_at_stake(revision: &Revision) -> bool {
@@ -41,7 +40,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 pub(crate) fn erased_by_restart<'m>(cx: &OneChange<'m>) -> Vec<Pair<'m>> {
     let Revision { model: before, health, .. } = cx.before;
     // A cluster on one machine that has no data volume in either revision is made to be thrown away.
-    if !spans_machines(before, cx.old_cluster)
+    if !before.spans_machines(cx.old_cluster)
         && !cx.earlier().any(|old| has_volume(before, health, old))
         && !cx.later().any(|new| has_volume(cx.model, cx.health, new))
     {

@@ -17,7 +17,6 @@ use crate::base::lookups::founders::is_founder;
 use crate::base::prelude::*;
 use crate::base::wording::repair_page::TWINS;
 use first_look::{first_look, look_at_majority, look_into_new_directory};
-use model::storage::volumes;
 use twins::Twins;
 
 const IF_UNUSED: &str = "If its disk was never used with the old settings, just apply the change.";
@@ -73,7 +72,7 @@ fn may_have_voted(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> bool {
 fn for_all<'m>(cx: &OneChange<'m>, repairs: &Repairs, pairs: &[Pair<'m>]) -> Option<Advice> {
     let controllers = Vec::from_iter(pairs.iter().copied().filter(|pair| may_have_voted(cx, *pair)));
     // The first voters of a dynamic quorum work without those that were to join later.
-    if controllers.iter().all(|pair| is_founder(&cx.before.model, pair.old) == Some(false)) {
+    if controllers.iter().all(|pair| is_founder(pair.old) == Some(false)) {
         return None;
     }
 
@@ -221,5 +220,5 @@ fn had_shared_dir(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> bool {
     let paths = Vec::from_iter(before.data_dirs(twin).iter().map(|dir| dir.path));
     let dirs = before.data_dirs(old);
     let mut common = dirs.iter().filter(|dir| paths.contains(&dir.path));
-    common.any(|dir| is_on_one_machine || volumes::is_shared(before, old, dir.path))
+    common.any(|dir| is_on_one_machine || before.is_volume_shared(old, dir.path))
 }

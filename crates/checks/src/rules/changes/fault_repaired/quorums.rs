@@ -5,7 +5,6 @@ use super::strays::Strays;
 use crate::base::changes::view::Pair;
 use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::lookups::dynamic_quorum::VOTERS;
-use crate::base::lookups::formats;
 use crate::base::lookups::founders::is_founder;
 use crate::base::lookups::voter_lists::lone_voter;
 use crate::base::prelude::*;
@@ -21,7 +20,7 @@ pub(super) fn first_voters(cx: &OneChange<'_>, repairs: &Repairs) -> Option<Find
         "this change repairs the initial controllers of {}, but a formatted disk keeps the old ones",
         join_nodes(&nodes)
     );
-    let finding = Finding::new(Code::KL975, place_of_voters(cx, nodes.first()?), message)
+    let finding = Finding::new(Code::KL975, place_of_voters(nodes.first()?), message)
         .label("repaired")
         .help(
             "If the disks are not formatted yet, or the quorum has ever had a leader, just apply the change. Otherwise all nodes must start empty:",
@@ -32,11 +31,11 @@ pub(super) fn first_voters(cx: &OneChange<'_>, repairs: &Repairs) -> Option<Find
 }
 
 /// Its voter list, or else the option of the format command that stands for one.
-fn place_of_voters(cx: &OneChange<'_>, node: &Node) -> Span {
+fn place_of_voters(node: &Node) -> Span {
     if let Some((setting, _)) = node.voters() {
         return setting.place().span();
     }
-    let Some(format) = formats::likely(cx.model, node).first() else { return node.anchor };
+    let Some(format) = node.likely_formats().first() else { return node.anchor };
     let list = format.initial_controllers.as_ref().map(Text::place);
     list.or(format.standalone).or(format.no_initial_controllers).unwrap_or(format.span)
 }
@@ -51,7 +50,7 @@ pub(super) fn joined(cx: &OneChange<'_>, repairs: &Repairs) -> Option<Finding> {
     let names = join_nodes(pairs.iter().map(|pair| pair.new));
     let message =
         format!("this change repairs the {what} of {names}, which may have run as a separate quorum");
-    let mut finding = Finding::new(Code::KL975, place_of_voters(cx, new), message)
+    let mut finding = Finding::new(Code::KL975, place_of_voters(new), message)
         .label("repaired")
         .effect(Effect::DataAtRisk, None)
         .help(
@@ -89,7 +88,7 @@ fn way_back<'m>(
     }
 
     let fit_disks = strays.iter().all(|pair| !repairs.has_wrong_disk(pair.new) && !stores_voters(pair.new));
-    let voters = lasting_voters(cx, &others, strays);
+    let voters = lasting_voters(&others, strays);
     let Some(voter) = voters.first() else {
         return match strays {
             [stray] if is_static && fit_disks => (
@@ -129,13 +128,12 @@ fn all_empty(cx: &OneChange<'_>) -> (String, Vec<Advice>) {
 }
 
 /// Those of the `others` that vote before and after the change. Empty unless the `strays` only join them.
-fn lasting_voters<'m>(cx: &OneChange<'_>, others: &[Pair<'m>], strays: &[Pair<'_>]) -> Vec<Pair<'m>> {
+fn lasting_voters<'m>(others: &[Pair<'m>], strays: &[Pair<'_>]) -> Vec<Pair<'m>> {
     let stays_voter = |pair: &Pair<'_>| match pair.new.voter_ids() {
         Some(ids) => pair.old.voter_ids() == Some(ids),
-        None => is_founder(cx.model, pair.new) == Some(true),
+        None => is_founder(pair.new) == Some(true),
     };
-    let only_joins =
-        |pair: &Pair<'_>| !pair.new.is_controller() || is_founder(cx.model, pair.new) == Some(false);
+    let only_joins = |pair: &Pair<'_>| !pair.new.is_controller() || is_founder(pair.new) == Some(false);
     if !strays.iter().all(only_joins) {
         return Vec::new();
     }
@@ -156,7 +154,7 @@ fn keep_disks(cx: &OneChange<'_>, leader: Pair<'_>) -> Vec<Advice> {
 
 /// Did the other initial controllers have a majority, while `stray` ran by itself?
 fn elect_without(cx: &OneChange<'_>, stray: &Node) -> bool {
-    let listed = |old| Some(initial::entries(&cx.before.model, old)?.len());
+    let listed = |old| Some(initial::entries(old)?.len());
     let others = Vec::from_iter(cx.earlier().filter(|old| *old != stray).filter_map(listed));
     others.first().is_some_and(|voters| 2 * others.len() > *voters) && steps::is_dynamic_voter(stray)
 }

@@ -48,7 +48,7 @@ pub(super) fn for_all_nodes(cx: &OneChange<'_>, on_copies: Option<&'static str>)
     steps.push(move_aside(cx, &all));
     steps.push(Advice::from(start).then(commands(Apply::StartNode)));
 
-    let joining = Vec::from_iter(cx.later().filter(|new| is_founder(cx.model, new) == Some(false)));
+    let joining = Vec::from_iter(cx.later().filter(|new| is_founder(new) == Some(false)));
     steps.extend(add_voters(cx, &joining));
     steps.push(COPY_BACK.into());
     steps
@@ -113,7 +113,7 @@ pub(super) fn format_again(cx: &OneChange<'_>, new: &Node) -> Option<Advice> {
     let task = Task::Format { option, cluster_id: known_id(new, cx.cluster) };
 
     // Its own format command would give an empty disk the vote of the old one, or a quorum of its own.
-    let may_found_quorum = is_dynamic_voter(new) && is_founder(cx.model, new) != Some(false);
+    let may_found_quorum = is_dynamic_voter(new) && is_founder(new) != Some(false);
     let formats_itself = new.entry.is_some() || (new.process.is_some() && !new.formats.is_empty());
     (may_found_quorum || !formats_itself)
         .then(|| Advice::from(format!("Format {new} again.")).then(tools.run(task)))

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use model::Topic;
-use model::commands::{self, Origin};
+use model::commands::Origin;
 use reading::source::Sources;
 
 /// A command that creates a topic, or gives it settings.
@@ -91,7 +91,7 @@ pub(super) struct TopicCommands<'m> {
 impl<'m> TopicCommands<'m> {
     pub(super) fn of(model: &'m Model) -> TopicCommands<'m> {
         let mut all = TopicCommands::default();
-        for (origin, script) in commands::scripts(model) {
+        for (origin, script) in model.all_scripts() {
             let open = script.created_topics().into_iter().filter(|topic| topic.open);
             all.incomplete.extend(open.map(|topic| topic.span));
             for command in &script.commands {

@@ -2,7 +2,6 @@
 
 use crate::base::prelude::*;
 use model::Networking;
-use model::project_name::ProjectName;
 
 /// The networks of one container.
 pub(super) struct Networks<'m> {
@@ -22,8 +21,8 @@ impl<'m> Networks<'m> {
         }
         Some(Networks {
             project: model.deployment_of(node.process)?,
-            name: ProjectName::likeliest(model, node),
-            is_name_known: ProjectName::of(model, node).is_some_and(|name| !name.is_guess()),
+            name: model.likeliest_project_name(node),
+            is_name_known: model.project_name(node).is_some_and(|name| !name.is_guess()),
             keys,
         })
     }

@@ -8,7 +8,6 @@ use crate::base::prelude::*;
 use knowledge::neighbour::variables::names_servers;
 use model::Networking;
 use model::connections::{Answer, Onward, Place, Route};
-use model::container_files::keeps_settings;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for connection in cx.connections() {
@@ -138,7 +137,7 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
     let is_misplaced = || {
         let host = address::host_port(first.asked).map(|asked| asked.host);
         host.is_some_and(|host| {
-            cx.members().any(|node| keeps_settings(node) && other_namespace(cx, node, host).is_some())
+            cx.members().any(|node| node.keeps_settings() && other_namespace(cx, node, host).is_some())
         })
     };
     let may_exist = |at| {

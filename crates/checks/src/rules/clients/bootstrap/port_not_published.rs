@@ -2,7 +2,6 @@
 
 use crate::base::prelude::*;
 use model::connections::Route;
-use model::port_variables::{may_forward, to_broker};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let connections = cx.connections().iter();
@@ -38,8 +37,8 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
 
     let is_closed = |node: &Node| {
         node.stack == Stack::Container
-            && matches!(to_broker(cx.model, node, port), Through::No)
-            && node.process.is_some_and(|at| !may_forward(cx.model, at.deployment, port))
+            && matches!(cx.model.through_to_broker(node, port), Through::No)
+            && node.process.is_some_and(|at| !cx.model.may_forward(at.deployment, port))
     };
     if cx.model.is_built(&client.folder) || !cx.members().all(is_closed) {
         return None;

@@ -15,14 +15,13 @@ mod trust;
 use crate::base::prelude::*;
 use checked::Checked;
 use knowledge::image::scripts::replaces_scripts;
-use model::container_files::stock_image;
-use model::health::{CheckKind, Test, health_checks};
+use model::health::{CheckKind, Test};
 use trust::Trust;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let (Some(at), Some(process)) = (node.process, cx.process_of(node)) else { return };
-    let checks = health_checks(cx.model, at).into_iter();
+    let checks = cx.model.health_checks(at).into_iter();
     let checks: Vec<Checked<'_>> = checks.map(|check| Checked { node, process, check }).collect();
     if checks.is_empty() {
         return;
@@ -81,7 +80,7 @@ fn may_fail(cx: &Context<'_>, checked: &Checked<'_>, is_awaited: bool) -> Option
 /// Docker only shows the result of a check. Kubernetes and Swarm act on it.
 fn only_informs(cx: &Context<'_>, checked: &Checked<'_>) -> bool {
     matches!(checked.check.kind, CheckKind::Container | CheckKind::Dockerfile)
-        && !model::swarm::is_in_swarm(cx.model, checked.node)
+        && !cx.model.is_in_swarm(checked.node)
 }
 
 fn connection(cx: &Context<'_>, checked: &Checked<'_>, command: &Command) -> Option<Finding> {
@@ -96,7 +95,7 @@ fn in_script(cx: &Context<'_>, checked: &Checked<'_>, words: &Words) -> Option<F
     let [only] = script.actions.commands.as_slice() else { return None };
 
     let mut targets = process.mounts.iter().map(|mount| mount.target.as_str());
-    let is_changed = stock_image(cx.model, node).is_none()
+    let is_changed = cx.model.stock_image(node).is_none()
         || targets.any(|path| path != file.as_str() && replaces_scripts(path));
     if is_changed || !node.entry.as_ref()?.complete || checked.contents().is_none() {
         return None;

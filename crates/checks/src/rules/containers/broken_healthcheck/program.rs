@@ -6,7 +6,6 @@ use crate::base::lookups::health_target::{deciding, tool};
 use crate::base::prelude::*;
 use knowledge::image;
 use knowledge::image::contents::{self, Probe};
-use model::health::health_checks;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, process) in cx.processes().filter(|(_, s)| !cx.deployment.fragment && !s.workload().is_template)
@@ -16,7 +15,9 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             || image::recognise(image, &cx.settings_of_process(process).images).family == Family::Tool;
         let is_program = cx.model.neighbour_of(at).is_some() || cx.model.node_of(at).is_none() && is_tool();
         let found = match is_program {
-            true => health_checks(cx.model, at)
+            true => cx
+                .model
+                .health_checks(at)
                 .iter()
                 .find_map(|check| form::fault(&format_args!("the health check of {process}"), check))
                 .or_else(|| missing(cx.model.neighbour_of(at)?, process, test)),

@@ -7,7 +7,6 @@ use crate::base::prelude::*;
 use knowledge::image::contents::Contents;
 use knowledge::image::scripts::replaces_scripts;
 use model::Pod;
-use model::container_files::are_all_shown;
 use model::health::Test;
 
 #[derive(Default)]
@@ -67,7 +66,7 @@ impl<'m> Trust<'m> {
         };
 
         // A `RUN` may have installed any program.
-        let has_other_programs = model::container_files::is_extended(checked.node);
+        let has_other_programs = checked.node.has_extended_image();
         if entry.pristine && !has_other_programs {
             trust.shell = checked.contents();
         }
@@ -82,7 +81,7 @@ impl<'m> Trust<'m> {
         }
         // Unseen variables may change where programs are found, but not the listeners that are set.
         let has_listeners =
-            trust.listeners || are_all_shown(checked.node) && checked.node.listeners().is_some();
+            trust.listeners || checked.node.shows_all_files && checked.node.listeners().is_some();
         let connection = deciding(words, script).filter(|_| has_listeners);
         Trust { variables: deciding_command, connection, duration: deciding_command, ..trust }
     }
@@ -90,7 +89,7 @@ impl<'m> Trust<'m> {
 
 /// Whether the container's own command installs nothing, so that it only has the programs of its image.
 fn only_starts_kafka(checked: &Checked<'_>) -> bool {
-    if !image_facts(checked.node).is_file_only() && !are_all_shown(checked.node) {
+    if !checked.node.image_facts.is_file_only() && !checked.node.shows_all_files {
         return false;
     }
     let script = checked.process.actions();

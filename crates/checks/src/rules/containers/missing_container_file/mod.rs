@@ -10,9 +10,7 @@ use crate::base::lookups::jvm;
 use crate::base::prelude::*;
 use knowledge::script::may_be_same;
 use knowledge::{certificate, spelling};
-use model::container_files::{are_all_shown, copied, stock_image};
-use model::started::Started;
-use model::storage::mounts::{has_unknown_mount, is_at_or_below};
+use model::storage::mounts::is_at_or_below;
 
 /// Folders in which the images have files of their own, or in which something may appear later.
 const FILLED: [&str; 9] = [
@@ -40,14 +38,14 @@ const NO_START: &str = "Kafka does not start without this file.";
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(process) = cx.process_of(node).filter(|s| are_all_shown(node) && shows_all_mounts(s)) else {
+    let Some(process) = cx.process_of(node).filter(|s| node.shows_all_files && shows_all_mounts(s)) else {
         return;
     };
-    let image = stock_image(cx.model, node).map_or("", Text::as_str);
-    if image_facts(node).contents(image, node.versions).is_none() {
+    let image = cx.model.stock_image(node).map_or("", Text::as_str);
+    if node.image_facts.contents(image, node.versions).is_none() {
         return;
     }
-    if !copied(node).iter().any(|copy| certificate::is_store(copy.path())) {
+    if !node.copied_files().iter().any(|copy| certificate::is_store(copy.path())) {
         out.extend(path_for_a_name(cx, node, process).or_else(|| password_for_a_name(cx, node, process)));
         out.extend(fixed_names(node, process).or_else(|| fixed_folder(cx, node, process)));
     }
@@ -56,7 +54,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let names_secrets = SECRETS.iter().any(|name| node.variable(name).is_some());
     let needed = by_options(jvm::variables(node), NO_START).into_iter().chain(by_settings(node));
     // The container's command may write the file, or wait for it.
-    let is_in_command = |file: &str| Started::of(process).script.mentions(path::file_name(file));
+    let is_in_command = |file: &str| process.started().script.mentions(path::file_name(file));
     let needed = needed.filter(|file| {
         !may_be_copied(node, file.path.as_str())
             && (node.entry.is_some() || !is_in_command(file.path.as_str()))
@@ -74,14 +72,14 @@ pub(super) fn shows_all_files(process: &Process) -> bool {
 }
 
 fn may_be_copied(node: &Node, file: &str) -> bool {
-    copied(node).iter().any(|copy| path::upwards(file).any(|part| may_be_same(copy.path(), part)))
+    node.copied_files().iter().any(|copy| path::upwards(file).any(|part| may_be_same(copy.path(), part)))
 }
 
 fn shows_all_mounts(process: &Process) -> bool {
     !process.is_prepared
         && !process.switches.places_secrets
         && process.needs.is_empty()
-        && !has_unknown_mount(process)
+        && !process.has_unknown_mount()
 }
 
 /// The files that the container called `name` does not have.

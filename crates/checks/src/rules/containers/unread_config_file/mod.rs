@@ -8,7 +8,6 @@ pub(crate) mod program;
 
 use crate::base::prelude::*;
 use knowledge::image::bitnami_scripts::edits_mounted_file;
-use model::container_files::stock_image;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(if cx.node.image.family == Family::Bitnami { overwritten(cx) } else { unread(cx) });
@@ -28,7 +27,7 @@ fn unread(cx: &OneNode<'_>) -> Option<Finding> {
         without_effect(node, mount, how)
     };
 
-    let image = image_facts(node);
+    let image = node.image_facts;
     let prefix = image.prefix?;
     let help = match image.config_files.first() {
         Some(file) => format!(
@@ -50,7 +49,7 @@ fn overwritten(cx: &OneNode<'_>) -> Option<Finding> {
          where the image looks for one.";
     let node = cx.node;
     let process = cx.process_of(node)?;
-    stock_image(cx.model, node).filter(|image| edits_mounted_file(&Reference::parse(image.as_str())))?;
+    cx.model.stock_image(node).filter(|image| edits_mounted_file(&Reference::parse(image.as_str())))?;
     let entry = node.entry.as_ref().filter(|e| e.pristine)?;
     let mount = process.mounts.iter().find(|m| m.target.as_str() == BITNAMIS_OWN && m.read_only)?;
     // If the image reads another mounted file, this one may have another purpose.

@@ -9,8 +9,6 @@ pub(crate) mod shell_signs;
 use crate::base::prelude::*;
 use knowledge::script::{is_in_background, starts_server};
 use model::ScriptFile;
-use model::handling::Handling;
-use model::started::Started;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
@@ -20,7 +18,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
     for node in cx.model.nodes.iter() {
         out.extend(ends_at_once(cx, node).map(|finding| cx.about(node, finding)));
-        out.extend(erases_data(cx, node).map(|finding| cx.about(node, finding)));
+        out.extend(erases_data(node).map(|finding| cx.about(node, finding)));
     }
 }
 
@@ -96,8 +94,8 @@ fn without_zookeeper(cx: &Context<'_>, unit: &ScriptFile) -> Option<Finding> {
 }
 
 /// A container that empties a lasting disk before it starts Kafka.
-fn erases_data(cx: &Context<'_>, node: &Node) -> Option<Finding> {
-    let erasure = Handling::of(cx.model, node.at).erasure_at_start.as_ref()?;
+fn erases_data(node: &Node) -> Option<Finding> {
+    let erasure = node.handling.erasure_at_start.as_ref()?;
     let message = format!("{node} deletes its data in {} every time it starts", erasure.dir);
     let finding = Finding::new(Code::KL017, erasure.place, message)
         .label("empties the data directory")
@@ -112,7 +110,7 @@ fn erases_data(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 
 /// A container whose command starts Kafka in the background, and which therefore ends.
 fn ends_at_once(cx: &Context<'_>, node: &Node) -> Option<Finding> {
-    let commands = &Started::of(cx.model.process(node.process?)?).script.commands;
+    let commands = &cx.model.process(node.process?)?.started().script.commands;
     let mut rest = commands.iter().skip_while(|command| !starts_server(command));
     let start = rest.next().filter(|start| !start.is_conditional)?;
     if !rest.all(ends_soon) {

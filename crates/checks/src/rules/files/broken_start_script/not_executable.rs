@@ -7,7 +7,7 @@ use crate::base::wording::command::path_argument;
 use knowledge::image;
 use knowledge::image::dockerfile::Built;
 use knowledge::script::{Launch, fits};
-use model::started::{Called, Started};
+use model::started::Called;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     if cx.model.scripts.iter().all(|script| script.is_executable) {
@@ -38,10 +38,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn without_mode<'m>(cx: &WholeRun<'m>, at: ProcessRef, file: FileId, word: &Text) -> Option<&'m str> {
     let name = cx.sources.name(file);
     let is_changed = |path: &str| cx.model.is_path_in_doubt(at, Aspect::Modes, path);
-    let is_changed_inside = Started::of(cx.model.process(at)?)
-        .called
-        .iter()
-        .any(|call| call.file == file && is_changed(&call.path));
+    let is_changed_inside =
+        cx.model.process(at)?.started().called.iter().any(|call| call.file == file && is_changed(&call.path));
     (!cx.model.scripts.get(file)?.is_executable
         && !is_changed_inside
         && !is_changed(name)
@@ -65,7 +63,7 @@ fn judge(cx: &WholeRun<'_>, at: ProcessRef, process: &Process) -> Option<Finding
 }
 
 fn direct_calls(process: &Process) -> impl Iterator<Item = &Called> {
-    Started::of(process).called.iter().filter(|call| call.launch == Launch::Direct)
+    process.started().called.iter().filter(|call| call.launch == Launch::Direct)
 }
 
 fn mounted(

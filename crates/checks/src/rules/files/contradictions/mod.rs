@@ -5,13 +5,11 @@ mod one_node;
 mod services;
 
 use crate::base::prelude::*;
-use model::inferred::Inferred;
 
 const LIMITS: &str = "This file could not be fully evaluated, so only its literal values were compared.";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for excerpts in Inferred::of(cx.model).excerpts.chunk_by(|a, b| a.node.anchor.file == b.node.anchor.file)
-    {
+    for excerpts in cx.model.excerpts.chunk_by(|a, b| a.node.anchor.file == b.node.anchor.file) {
         let mut found = services::check(excerpts);
         found.extend(excerpts.iter().flat_map(one_node::check));
 

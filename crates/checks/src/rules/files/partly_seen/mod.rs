@@ -10,7 +10,6 @@ mod values;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use knowledge::secret::is_secret_key;
-use model::is_finished;
 use reading::compose::{Problem, Unseen, WindowsPath};
 use reading::container::{Gap, UNFILLED_TEMPLATE};
 use reading::source::ReadError;
@@ -27,7 +26,7 @@ type Place<'m> = (ClusterRef, &'m Node, Span);
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     // Unseen input only matters in projects with a node that depends on it, unless it may hide one.
-    let open = cx.model.nodes.iter().filter(|node| !is_finished(cx.model, node));
+    let open = cx.model.nodes.iter().filter(|node| !node.is_finished);
     let open: HashSet<DeploymentRef> = open.filter_map(|node| node.process).map(|at| at.deployment).collect();
     let deployments =
         || cx.model.deployments.entries().filter(|(at, _)| open.contains(at)).map(|(_, one)| one);
@@ -180,7 +179,7 @@ pub(crate) fn skipped(span: Span, message: String, supply: impl Into<Supply>) ->
 /// An unknown image, with the nodes that run it.
 fn unknown_image(cx: &Context<'_>, nodes: &[Place<'_>]) -> Option<Finding> {
     let (_, first, _) = nodes.first()?;
-    let read_as = match image_facts(first).name() {
+    let read_as = match first.image_facts.name() {
         Some(style) => format!("it works like the {style} image"),
         None if supply::has_mounted_settings(first) => {
             "it uses the mounted property file as it is".to_owned()

@@ -2,15 +2,14 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use model::inferred::{Inferred, Obstacle, Overlooked, SetAside};
-use model::quorum;
+use model::selection::{Obstacle, Overlooked, SetAside};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let of_files = check_files(cx);
     let named: HashSet<FileId> = of_files.iter().map(|finding| finding.primary.span.file).collect();
     out.extend(of_files);
 
-    let others = Inferred::of(cx.model).overlooked.iter().filter(|one| !named.contains(&one.place.file));
+    let others = cx.model.selection.overlooked.iter().filter(|one| !named.contains(&one.place.file));
     out.extend(others.map(|one| overlooked(cx, one)));
 }
 
@@ -72,14 +71,14 @@ fn windows_script(place: Span) -> Finding {
 }
 
 fn check_files(cx: &WholeRun<'_>) -> Vec<Finding> {
-    let set_aside = &Inferred::of(cx.model).set_aside;
+    let set_aside = &cx.model.selection.set_aside;
     if set_aside.is_empty() {
         return Vec::new();
     }
     let incomplete: HashSet<ClusterRef> =
         cx.clusters().filter(|(_, cluster)| lacks_controller(cx, cluster)).map(|(at, _)| at).collect();
     let lacks_voter = |node: &Node| {
-        cx.cluster_of(node).is_some_and(|at| incomplete.contains(&at)) && quorum::addresses(node).is_some()
+        cx.cluster_of(node).is_some_and(|at| incomplete.contains(&at)) && node.quorum_addresses().is_some()
     };
 
     let mut out = Vec::new();
@@ -110,8 +109,8 @@ fn lacks_controller<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
     if cluster.complete {
         return false;
     }
-    let controllers = cx.nodes(cluster).filter(|node| quorum::is_meant_as_controller(node)).count();
-    cx.nodes(cluster).filter_map(quorum::addresses).any(|voters| voters.len() > controllers)
+    let controllers = cx.nodes(cluster).filter(|node| node.is_meant_as_controller()).count();
+    cx.nodes(cluster).filter_map(Node::quorum_addresses).any(|voters| voters.len() > controllers)
 }
 
 fn finding(file: &SetAside, message: String) -> Finding {

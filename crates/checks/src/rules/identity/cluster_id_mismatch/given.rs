@@ -74,7 +74,7 @@ pub(super) fn all<'m>(cx: &OneCluster<'m>, id_of: fn(&Node) -> Option<&ClusterId
 fn variable_of(cx: &Context<'_>, node: &Node, id: &ClusterId) -> Option<UnknownVariable> {
     let is_open = matches!(id.value, IdValue::Unknown) && id.source == IdSource::Variable;
     if is_open && node.first_id().is_none() {
-        UnknownVariable::used_at(cx.model, id.span).cloned()
+        cx.model.compose.unknown_variables.get(&id.span).cloned()
     } else {
         None
     }

@@ -22,7 +22,7 @@ use crate::base::prelude::*;
 use crate::base::wording::supply;
 use given::Given;
 use knowledge::kafka::cluster_id::{IdSource, IdValue, checking_releases};
-use model::inferred::{Inferred, Obstacle};
+use model::selection::Obstacle;
 
 /// Many users keep the cluster id in a secret store, so `--strict` does not require it to be in the files.
 const RELIES_ON: Reliance =
@@ -182,7 +182,7 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
 
 /// The format command in a script for Windows that is nearest to the node. kraftlint does not read such scripts.
 fn format_for_windows(cx: &Subject<'_>, node: &Node) -> Option<Span> {
-    let overlooked = Inferred::of(cx.model).overlooked.iter();
+    let overlooked = cx.model.selection.overlooked.iter();
     let places =
         overlooked.filter(|one| matches!(one.obstacle, Obstacle::WindowsScript)).map(|one| one.place);
     let near = places.filter(|place| cx.model.concerns(cx.sources.name(place.file), node));

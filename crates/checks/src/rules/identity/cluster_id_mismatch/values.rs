@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use super::given::Given;
 use super::likeness::where_ids_differ;
 use crate::base::advice::existing_data::{OTHER_CLUSTER_ID, already_formatted};
+use crate::base::lookups::founders;
 use crate::base::lookups::outliers::cluster_id::{Support, quorum_size};
-use crate::base::lookups::{formats, founders};
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::source;
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
@@ -22,9 +22,9 @@ pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
     }
 
     let mut groups: Vec<&[Occurrence<'_>]> = by_id.values().map(Vec::as_slice).collect();
-    let has_one_founder = founders::known(cx.model, cx.members()).is_some_and(|all| all.len() == 1);
+    let has_one_founder = founders::known(cx.members()).is_some_and(|all| all.len() == 1);
     let has_first_disk =
-        |group: &[Occurrence<'_>]| group.iter().any(|one| one.is_on_disk() && one.is_of_founder(cx));
+        |group: &[Occurrence<'_>]| group.iter().any(|one| one.is_on_disk() && one.is_of_founder());
     let strongest = groups
         .iter()
         .enumerate()
@@ -80,8 +80,8 @@ impl Occurrence<'_> {
     }
 
     /// A dynamic quorum has the id of the controller that was formatted first, whatever the others say.
-    fn is_of_founder(&self, cx: &Context<'_>) -> bool {
-        let mut formats = self.node.into_iter().flat_map(|node| formats::likely(cx.model, node));
+    fn is_of_founder(&self) -> bool {
+        let mut formats = self.node.into_iter().flat_map(|node| node.likely_formats());
         formats.any(|format| format.standalone.is_some())
     }
 
@@ -188,7 +188,7 @@ fn id_of_quorum<'m>(
     // If the voters differ too, one controller may be the old cluster, and the majority may be new.
     let has_majority = support.controllers > dissent.controllers
         && quorum_size(cx).is_some_and(|voters| 2 * support.controllers > voters)
-        && !deviating.iter().any(|one| one.is_of_founder(cx));
+        && !deviating.iter().any(|one| one.is_of_founder());
     if !(is_formatted || only_brokers_deviate || has_majority) {
         return None;
     }
@@ -224,7 +224,7 @@ fn advice_without_proof(expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>
 fn advice(id: &str, expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>]) -> String {
     let built_in = deviating.iter().find(|occurrence| occurrence.id.source == IdSource::Image);
     if let Some(node) = built_in.and_then(|occurrence| occurrence.node) {
-        let variable = image_facts(node).cluster_id_variable(node.versions);
+        let variable = node.image_facts.cluster_id_variable(node.versions);
         return format!(
             "Use the cluster id {id} on every node; the image reads it from the variable {variable}."
         );

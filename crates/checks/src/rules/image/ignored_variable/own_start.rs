@@ -3,7 +3,6 @@
 use crate::base::prelude::*;
 use knowledge::image::variable;
 use knowledge::script::written_by;
-use model::started::Started;
 
 pub(super) struct OwnStart<'m> {
     /// `kafka-server-start`
@@ -25,7 +24,7 @@ pub(super) fn find<'m>(cx: &'m OneNode<'_>, process: &'m Process) -> Option<OwnS
         return None;
     }
 
-    let script = &Started::of(process).script;
+    let script = &process.started().script;
     let word = script.own_words().find(|word| word.as_str().contains("kafka-server-start"))?;
     let may_use_variables = script.may_run(&["awk", "dub", "env", "envsubst", "eval", "printenv", "ub"])
         || script.mentions("${!")

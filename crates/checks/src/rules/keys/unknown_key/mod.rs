@@ -30,7 +30,7 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
         .or_else(|| catalog::nearest(owner.scopes, key, owner.versions.bits()))
         .or_else(|| catalog::nearest(&Scope::ALL, key, owner.versions.bits()));
     let mut finding = describe(owner, setting, near.as_ref())?;
-    if let Some(release) = owner.node.and_then(model::newer_series) {
+    if let Some(release) = owner.node.and_then(Node::newer_series) {
         finding.fixes.iter_mut().for_each(|fix| fix.safety = Safety::Unsafe);
         finding = finding.advise(format!(
             "If Kafka {release} has this setting, keep it: kraftlint only knows the settings up to {}.",
@@ -79,8 +79,8 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
     let Some(near) = near else {
         // Confluent Server has its own keys, and the entrypoint of an unknown image may read any variable.
         let others = owner.node.is_some_and(|n| {
-            let unknown_image = image_facts(n).is_unknown() && n.process.is_some();
-            unknown_image || image_facts(n).has_own_keys
+            let unknown_image = n.image_facts.is_unknown() && n.process.is_some();
+            unknown_image || n.image_facts.has_own_keys
         });
         // An env file often has the variables of applications, too.
         let is_shared =
@@ -95,7 +95,7 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
             ),
             None => help.to_owned(),
         };
-        let newer = owner.node.and_then(model::newer_series);
+        let newer = owner.node.and_then(Node::newer_series);
         let releases = match newer {
             Some(newer) => format!("3.0 to {}", newer.judged_as.name()),
             None => "3.0 and later".to_owned(),

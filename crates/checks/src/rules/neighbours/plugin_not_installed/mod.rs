@@ -9,7 +9,7 @@ use knowledge::image;
 use knowledge::kafka::class::is_name;
 use knowledge::neighbour::connect::CONVERTERS;
 use knowledge::spelling::is_near;
-use model::Doubt;
+use model::doubts::Doubt;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for worker in &cx.model.neighbours {
@@ -74,7 +74,7 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> 
         && process.build.is_none()
         && !process.is_prepared
         && process.needs.is_empty()
-        && !cx.model.doubts(at, Aspect::Files).any(is_copied_in)
+        && !cx.model.doubts_about(at, Aspect::Files).any(is_copied_in)
         && process.mounts.iter().all(|mount| mount.target.as_str().ends_with(".properties"))
         && !process.actions().mentions_any(&["curl", "wget", "install"]);
     is_plain.then(|| {

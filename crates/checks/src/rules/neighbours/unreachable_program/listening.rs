@@ -3,7 +3,7 @@
 use super::{Web, old_port, port_setting, urls};
 use crate::base::prelude::*;
 use knowledge::neighbour::Parser;
-use model::health::{Test, health_checks};
+use model::health::Test;
 
 /// Its published port leads to another one than that on which it listens.
 pub(super) fn published_elsewhere(web: &Web<'_>) -> Option<Finding> {
@@ -157,7 +157,7 @@ pub(super) fn never_ready(model: &Model, web: &Web<'_>) -> Option<Finding> {
     if web.neighbour.program.parser != Parser::Java || model.is_joined(web.at) {
         return None;
     }
-    let port = health_checks(model, web.at).iter().find_map(|check| match check.test {
+    let port = model.health_checks(web.at).iter().find_map(|check| match check.test {
         Test::Connect(port) | Test::Get(port) => web.lacks(port.known()?.parse().ok()?).then_some(port),
         Test::Run(..) => None,
     })?;

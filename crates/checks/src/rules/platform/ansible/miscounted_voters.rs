@@ -1,12 +1,11 @@
 //! KL114 without an inventory: a template counts its nodes from one number, and its voters from another.
 
 use crate::base::prelude::*;
-use model::inferred::{Inferred, Numbering};
+use model::Numbering;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(&Numbering { first_node, first_voter, place }) = Inferred::of(cx.model).numberings.get(&node.at)
-    else {
+    let Some(Numbering { first_node, first_voter, place }) = node.numbering else {
         return;
     };
     if first_node == first_voter || !node.is_controller() {

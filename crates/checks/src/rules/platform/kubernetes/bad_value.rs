@@ -1,10 +1,10 @@
 //! KL675: a value for Kafka's ports, ids or disks that Kubernetes refuses.
 
 use crate::base::prelude::*;
-use model::admission::{Admission, BadValue, Fault};
+use model::admission::{BadValue, Fault};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
-    let Some(admission) = Admission::of(cx.model, cx.at) else { return };
+    let Some(admission) = &cx.deployment.admission else { return };
     for bad in &admission.bad_values {
         let mut finding = finding(bad);
         for node in cx.model.nodes_of(cx.at).filter(|node| bad.object.contains(node.anchor)) {

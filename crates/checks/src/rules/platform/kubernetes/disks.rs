@@ -5,9 +5,8 @@
 use crate::base::faults::folder_in_log_dirs;
 use crate::base::prelude::*;
 use crate::base::wording::command::path_argument;
-use model::storage::dirs::{Dir, dirs};
-use model::storage::keeper::{Keeper, keeper};
-use model::storage::rights::init_may_change_rights;
+use model::storage::dirs::Dir;
+use model::storage::keeper::Keeper;
 use model::{Pod, PodVolume};
 
 /// Storage classes with these words provide folders of the machine or of a file server, for everybody.
@@ -18,17 +17,17 @@ const OTHER_FILE_SYSTEMS: [&str; 4] = ["efs", "cephfs", "file", "xfs"];
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(pod) = cx.model.pod(cx.node) else { return };
-    let Some(dirs) = dirs(cx.node) else { return };
+    let Some(dirs) = cx.node.data_dirs() else { return };
     out.extend(of_root(cx, pod, &dirs));
     out.extend(lost_found(cx, pod, &dirs));
 }
 
 fn of_root(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
     let (node, process) = (cx.node, cx.process_of(cx.node)?);
-    let user = image_facts(node).data?.user;
+    let user = node.image_facts.data?.user;
 
     // A volume of the image inside the disk hides it.
-    let visible = dirs.iter().filter(|dir| !matches!(keeper(node, process, dir.path), Keeper::Image));
+    let visible = dirs.iter().filter(|dir| !matches!(node.keeper(process, dir.path), Keeper::Image));
     let used: HashSet<&str> =
         visible.filter_map(|dir| pod.volume_at(dir.path)).map(PodVolume::path).collect();
     let mut volumes = pod.volumes.iter().filter(|volume| used.contains(volume.path()));
@@ -60,7 +59,7 @@ fn of_root(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
 fn new_host_path(cx: &OneNode<'_>, volume: &PodVolume, user: u32) -> Option<Finding> {
     let (node, process, folder) = (cx.node, cx.process_of(cx.node)?, volume.new_folder.as_ref()?);
     let may_change_owner = |path: &Text| cx.model.is_path_in_doubt(node, Aspect::Owners, path.as_str());
-    let may_be_root = init_may_change_rights(process) || process.user.is_some() || node.image.early;
+    let may_be_root = process.init_may_change_rights() || process.user.is_some() || node.image.early;
     if may_be_root || may_change_owner(folder) || may_change_owner(&volume.target) {
         return None;
     }

@@ -8,8 +8,8 @@ use crate::base::wording::command::{explained, kubectl, object_name};
 use knowledge::kafka::address::{is_loopback, is_name_of_service};
 use knowledge::kafka::voter::Voters;
 use model::connections::{Route, on_port};
-use model::health::{CheckKind, Test, health_checks};
-use model::{Pod, Service, ordinary_service_in};
+use model::health::{CheckKind, Test};
+use model::{Pod, Service};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(pod) = cx.model.pod(cx.node) else { return };
@@ -25,7 +25,7 @@ fn ready_only_services<'m>(cx: &OneNode<'m>) -> impl Iterator<Item = &'m Service
 }
 
 fn readiness_test<'m>(cx: &Context<'m>, node: &Node) -> Option<Test<'m>> {
-    let checks = health_checks(cx.model, node.process);
+    let checks = cx.model.health_checks(node.process);
     Some(checks.iter().find(|check| check.kind == CheckKind::Readiness)?.test)
 }
 
@@ -112,7 +112,7 @@ fn below_ordinary_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     let (node, readiness) = (cx.node, pod.readiness?);
     let voters = voters_of_controller(node)?;
     let (voter, service) =
-        voters.iter().find_map(|voter| Some((voter, ordinary_service_in(cx.model, node, voter.host()?)?)))?;
+        voters.iter().find_map(|voter| Some((voter, cx.model.ordinary_service_in(node, voter.host()?)?)))?;
     if !service.is_ready_only || is_only_voter(pod, &voters, voter.host()?) || !waits_for_broker(cx, node) {
         return None;
     }

@@ -5,7 +5,6 @@
 use crate::base::platform::kubernetes::service_names::{may_exist, names, other_namespace};
 use crate::base::prelude::*;
 use model::connections::{Place, Route};
-use model::container_files::keeps_settings;
 use model::{Networking, Pod};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -27,7 +26,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let deployment = cx.model.deployment_of(at).filter(|deployment| deployment.is_kubernetes())?;
         let found =
             if cx.cluster.nodes.is_empty() { cx.model.broker_pod_near(&deployment.folder) } else { own };
-        found.filter(|broker| keeps_settings(broker) && broker.process != Some(at))
+        found.filter(|broker| broker.keeps_settings() && broker.process != Some(at))
     };
     // One good server in a list is enough. Several pods may get theirs from one ConfigMap.
     let mut seen = HashSet::default();
@@ -75,7 +74,7 @@ fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Findin
     }
 
     let (setting, listeners) = node.advertised()?;
-    let between = listeners.names().find(|name| is_between_brokers(node, name))?;
+    let between = listeners.names().find(|name| node.is_between_brokers(name))?;
     let written = cx.sources.text(setting.value.place());
     let mut names =
         pod.name_variables.iter().flat_map(|v| [format!("$({v})"), format!("${{{v}}}"), format!("${v}")]);
@@ -229,7 +228,7 @@ fn unresolved(cx: &Context<'_>, host: Slice<'_>, message: String) -> Finding {
 fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
     let right = names(cx, node).find(|name| cx.model.has_service(name))?;
     let process = cx.process_of(node)?;
-    if !keeps_settings(node) || matches!(process.networking(), Networking::Host(_)) {
+    if !node.keeps_settings() || matches!(process.networking(), Networking::Host(_)) {
         return None;
     }
 
@@ -257,7 +256,7 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
             let (setting, listeners) = node.advertised()?;
             let host = listeners
                 .iter()
-                .filter(|l| is_between_brokers(node, l.name))
+                .filter(|l| node.is_between_brokers(l.name))
                 .map(|l| l.host)
                 .find(is_unknown)?;
             (Code::KL227, host, setting.key(), "advertises")

@@ -4,7 +4,6 @@ use std::ops::RangeInclusive;
 
 use crate::base::faults::foreign_address;
 use crate::base::prelude::*;
-use model::container_files::keeps_settings;
 use model::{Service, ServicePort};
 
 /// Those that Kubernetes allows by default.
@@ -50,7 +49,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// A Service has the port of a listener, and sends it to a port that no listener has.
 fn beside_listener(cx: &WholeRun<'_>, node: &Node, (service, way): Way<'_>) -> Option<Finding> {
-    let is_alone = keeps_settings(node) && cx.model.alone_in_stack(node) && way.node_port.is_none();
+    let is_alone = node.keeps_settings() && cx.model.alone_in_stack(node) && way.node_port.is_none();
     let listener = node.broker_listeners()?.into_iter().find(|l| is_alone && l.port() == Some(way.port))?;
     let (name, port) = (service.name.as_str(), way.port);
     let message = format!(

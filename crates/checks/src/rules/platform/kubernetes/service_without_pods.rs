@@ -50,6 +50,6 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// Is the Service a part of the names by which the node looks for its controllers?
 fn leads_to_controllers(node: &Node, service: &str) -> bool {
-    model::quorum::list(node)
+    node.quorum_list()
         .is_some_and(|list| list.as_str().split(['@', '.', ':', ',']).any(|part| part == service))
 }

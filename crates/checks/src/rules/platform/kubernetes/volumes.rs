@@ -3,8 +3,6 @@
 use crate::base::faults::temporary_data::Purpose;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms;
-use model::spread::spans_machines;
-use model::storage::dirs::dirs;
 use reading::container::MountKind;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -19,13 +17,13 @@ fn in_empty_dir(cx: &OneNode<'_>) -> Option<Finding> {
     let empty_dir_at =
         |path: &str| process.mount_at(path).filter(|mount| mount.kind == MountKind::Volume(Some("emptyDir")));
 
-    let mut dirs = dirs(node)?;
+    let mut dirs = node.data_dirs()?;
     dirs.retain(|dir| empty_dir_at(dir.path).is_some());
     let volume = empty_dir_at(dirs.first()?.path)?;
 
     // A StatefulSet is there to keep data, but a single pod of a Deployment is usually meant to be thrown away.
     let spans_pods = || {
-        cx.cluster_of(node).and_then(|at| cx.cluster_at(at)).is_some_and(|own| spans_machines(cx.model, own))
+        cx.cluster_of(node).and_then(|at| cx.cluster_at(at)).is_some_and(|own| cx.model.spans_machines(own))
     };
     if pod.set.is_none() && !spans_pods() {
         return None;

@@ -11,14 +11,13 @@ use crate::base::lookups::founders;
 use crate::base::prelude::*;
 use knowledge::kafka::voter;
 use model::links::{Barrier, Link};
-use model::quorum::has_static_voters;
 
 const KEY: &str = "controller.quorum.bootstrap.servers";
 const USE_CONTROLLER_LISTENERS: &str = "Use the host and port of each controller's controller listener (the one named in controller.listener.names).";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    for node in cx.members().filter(|n| model::quorum::needs_controllers(n)) {
-        match has_static_voters(node) {
+    for node in cx.members().filter(|n| n.needs_controllers()) {
+        match node.has_static_voters() {
             Some(false) => out.extend(finding(cx, node)),
             Some(true) => out.extend(left_from_sample(cx, node)),
             None => {}
@@ -111,7 +110,7 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     let message =
         format!("{} looks for the controllers at {}, which is {what}", node.title(), join_names(&entries));
     let finding = Finding::at(Code::KL124, first.asked.entry, message).label("not a controller listener");
-    let finding = if founders::is_founder(cx.model, node) == Some(true) {
+    let finding = if founders::is_founder(node) == Some(true) {
         founders::outlived(finding).help(
             "The initial voters find the leader without this list, but any node that joins later needs it.",
         )

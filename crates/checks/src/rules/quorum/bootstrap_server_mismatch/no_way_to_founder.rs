@@ -10,7 +10,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if own_entries.count() == cx.members().filter(|node| node.is_controller()).count() {
         return;
     }
-    let Some(founders) = founders::known(cx.model, cx.members()) else { return };
+    let Some(founders) = founders::known(cx.members()) else { return };
 
     // A server that is not in the files may know the leader, and one that is blocked has its own finding.
     let is_open = |node: &&Node| {
@@ -33,7 +33,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 fn finding(cx: &OneCluster<'_>, node: &Node, founder: &Node) -> Option<Finding> {
     let setting = bootstrap_servers(node)?;
-    let format = formats::likely(cx.model, founder).iter().find(|format| format.makes_voters())?;
+    let format = founder.likely_formats().iter().find(|format| format.makes_voters())?;
     let advice = match cx
         .links
         .listed_on(founder)

@@ -6,9 +6,7 @@ use crate::base::lookups::extra_controller::has_own_place;
 use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::lookups::voter_lists::{free_id, is_on_loopback, is_own_address, listed, lists_id_twice};
 use crate::base::prelude::*;
-use model::inferred::Inferred;
-use model::quorum::{is_meant_as_controller, may_be_controller};
-use model::state::{address_in_files, address_of};
+use model::state::address_of;
 
 pub(super) const WHY: &str = "Nodes with the same id cannot all join the cluster.";
 
@@ -44,14 +42,14 @@ pub(super) fn report_duplicates(
 /// The node that runs with `id` keeps it, or else the one at the address of that voter, or else the first
 /// node that is neither a copy nor in another profile than the voters.
 fn node_to_change<'m>(cx: &OneCluster<'_>, id: i32, duplicates: &[&'m Node]) -> Option<&'m Node> {
-    let is_copy = |node: &Node| Inferred::of(cx.model).copies.contains(&node.at);
+    let is_copy = |node: &Node| node.is_assumed_copy;
     let is_voter = |node: &Node| {
         let voter = node.voters().and_then(|(_, voters)| voters.get(id));
         voter.is_some_and(|voter| is_own_address(cx.model, node, &voter)) || has_own_place(cx.model, node)
     };
 
     let runs_with_voter =
-        |node: &Node| cx.members().any(|other| may_be_controller(other) && cx.model.together(other, node));
+        |node: &Node| cx.members().any(|other| other.may_be_controller() && cx.model.together(other, node));
 
     let holder = holder(cx, id, duplicates).map(|(node, _)| node.at);
     let keeper = duplicates.iter().min_by_key(|node| {
@@ -65,7 +63,7 @@ fn holder<'m>(cx: &OneCluster<'_>, id: i32, duplicates: &[&'m Node]) -> Option<(
     let broker = cx.state()?.brokers.get(&id)?;
     let address = address_of(broker.advertised()?)?;
 
-    let mut there = duplicates.iter().filter(|node| address_in_files(node).as_ref() == Some(&address));
+    let mut there = duplicates.iter().filter(|node| node.address_in_files().as_ref() == Some(&address));
     let node = *there.next()?;
     there.next().is_none().then_some((node, broker.span))
 }
@@ -144,7 +142,7 @@ fn at_id(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> Fin
         }
         return finding;
     }
-    if is_meant_as_controller(node) && node.voters().is_some() && !lists_id_twice(node) {
+    if node.is_meant_as_controller() && node.voters().is_some() && !lists_id_twice(node) {
         return finding.advise(if lacks_entry_for(cx, node) {
             "There are more controllers than voters. Keep one controller for each entry of the voter list, \
              and make the others broker-only nodes: give each an unused id, its own address and \
@@ -164,7 +162,7 @@ fn at_id(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> Fin
 /// A list on loopback has to be rewritten anyway.
 fn lacks_entry_for(cx: &OneCluster<'_>, node: &Node) -> bool {
     let has_other_id = |voter: &Voter<'_>| voter.id != node.id() && is_own_address(cx.model, node, voter);
-    let controllers = cx.members().filter(|node| is_meant_as_controller(node)).count();
+    let controllers = cx.members().filter(|node| node.is_meant_as_controller()).count();
     for list in listed(cx.members()) {
         if list.voters.incomplete
             || list.voters().count() >= controllers

@@ -3,14 +3,13 @@
 use super::finding::WHY;
 use crate::base::lookups::one_start::is_one_start;
 use crate::base::prelude::*;
-use model::unknown_variable::UnknownVariable;
 
 /// One finding for each variable that gives several nodes their id.
 pub(super) fn report_shared_variables(cx: &OneCluster<'_>) -> Vec<Finding> {
     let mut by_variable = Groups::default();
     for node in cx.members() {
         let Some(setting) = node.id_setting().filter(|id| id.value.slice().is_all_hole()) else { continue };
-        if let Some(variable) = UnknownVariable::used_at(cx.model, setting.value.span()) {
+        if let Some(variable) = cx.model.compose.unknown_variables.get(&setting.value.span()) {
             by_variable.add(variable, (node, setting));
         }
     }

@@ -4,14 +4,14 @@
 
 use super::spread;
 use crate::base::prelude::*;
-use model::scripted::Scripted;
 
 const DRAW_ONCE: &str = "Run `random-uuid` once for each controller, and write the same ids into the list of every node. The \
      new list only takes effect when an empty directory is formatted.";
 
-pub(super) fn directory_ids(cx: &Context<'_>, nodes: &[&Node]) -> Option<Finding> {
-    let drawn = |node: &Node| Scripted::of(cx.model, node.at).drawn_directories.as_ref();
-    let all = Vec::from_iter(nodes.iter().filter_map(|node| Some((*node, drawn(node)?))));
+pub(super) fn directory_ids(nodes: &[&Node]) -> Option<Finding> {
+    let all = Vec::from_iter(
+        nodes.iter().filter_map(|node| Some((*node, node.scripted.drawn_directories.as_ref()?))),
+    );
     let [(_, first), _, ..] = all.as_slice() else { return None };
 
     // One run of a script may draw the ids once, and then format all nodes.

@@ -13,7 +13,6 @@ use crate::base::lookups::formats;
 use crate::base::lookups::formats::has_open_choice;
 use crate::base::prelude::*;
 use knowledge::script::Format;
-use model::quorum::has_static_voters;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -21,16 +20,16 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut found = Vec::new();
     for node in &controllers {
         found.extend(never_formatted(node));
-        found.extend(static_voters(cx, node, controllers.len()));
+        found.extend(static_voters(node, controllers.len()));
     }
     found.extend(by_debezium(&controllers));
     let dynamic: Vec<&Node> =
-        controllers.iter().copied().filter(|n| has_static_voters(n) == Some(false)).collect();
+        controllers.iter().copied().filter(|n| n.has_static_voters() == Some(false)).collect();
     found.extend(separate(cx, &dynamic));
     // Beside controllers that are formatted with static voters, a first voter would start a second quorum: see KL122.
     // A controller whose kind of quorum is unknown may be the first voter.
-    let is_no_voter = |node: &&Node| match has_static_voters(node) {
-        Some(true) => formats::likely(cx.model, node).iter().all(|f| f.no_initial_controllers.is_some()),
+    let is_no_voter = |node: &&Node| match node.has_static_voters() {
+        Some(true) => node.likely_formats().iter().all(|f| f.no_initial_controllers.is_some()),
         Some(false) => true,
         None => false,
     };
@@ -81,7 +80,7 @@ fn careless_releases() -> VersionSet {
 
 /// KL126: the entrypoint formats without any initial voters.
 fn never_formatted(node: &Node) -> Option<Finding> {
-    if node.entry.is_none() || !image_needs_voters(node) || has_static_voters(node) != Some(false) {
+    if node.entry.is_none() || !image_needs_voters(node) || node.has_static_voters() != Some(false) {
         return None;
     }
     let servers = node.settings.get("controller.quorum.bootstrap.servers")?;
@@ -99,8 +98,8 @@ fn never_formatted(node: &Node) -> Option<Finding> {
 }
 
 /// KL127: some releases accept this, then follow the initial voters and ignore the static ones.
-fn static_voters(cx: &Context<'_>, node: &Node, controllers: usize) -> Option<Finding> {
-    if has_static_voters(node) != Some(true)
+fn static_voters(node: &Node, controllers: usize) -> Option<Finding> {
+    if node.has_static_voters() != Some(true)
         || !node.versions.within(careless_releases())
         || has_open_choice(node)
     {
@@ -108,8 +107,8 @@ fn static_voters(cx: &Context<'_>, node: &Node, controllers: usize) -> Option<Fi
     }
     let (setting, voters) = node.voters()?;
     let several = controllers > 1 || voters.len() > 1;
-    let standalone = formats::likely(cx.model, node).iter().find_map(|f| f.standalone);
-    let initial = formats::likely(cx.model, node).iter().find_map(|f| f.initial_controllers.as_ref());
+    let standalone = node.likely_formats().iter().find_map(|f| f.standalone);
+    let initial = node.likely_formats().iter().find_map(|f| f.initial_controllers.as_ref());
     let (span, message) = match (standalone, initial) {
         (Some(span), _) if several => {
             (span, format!("{node} becomes its own one-node cluster: --standalone makes it the only voter"))
@@ -146,7 +145,7 @@ fn separate(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
     let alone: Vec<(&Node, Span)> = nodes
         .iter()
         .filter(|n| runs_dynamic(n) && !has_open_choice(n))
-        .filter_map(|n| Some((*n, formats::likely(cx.model, n).iter().find_map(|f| f.standalone)?)))
+        .filter_map(|n| Some((*n, n.likely_formats().iter().find_map(|f| f.standalone)?)))
         .collect();
     if let [(first, span), _, ..] = alone.as_slice() {
         let message = format!(
@@ -165,9 +164,7 @@ fn separate(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
     let lists: Vec<(&Node, &reading::text::Text)> = nodes
         .iter()
         .filter(|n| runs_dynamic(n))
-        .filter_map(|n| {
-            Some((*n, formats::likely(cx.model, n).iter().find_map(|f| f.initial_controllers.as_ref())?))
-        })
+        .filter_map(|n| Some((*n, n.likely_formats().iter().find_map(|f| f.initial_controllers.as_ref())?)))
         .collect();
     if let [(node, span)] = alone.as_slice()
         && let Some((other, list)) = lists.iter().find(|(other, _)| other != node && !has_open_choice(other))
@@ -175,7 +172,7 @@ fn separate(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
         return Some(beside_standalone((node, *span), (other, list)));
     }
     let founders = Vec::from_iter(lists.iter().map(|(node, _)| *node));
-    lists::differ(cx, &lists).or_else(|| drawn::directory_ids(cx, &founders))
+    lists::differ(cx, &lists).or_else(|| drawn::directory_ids(&founders))
 }
 
 fn beside_standalone((node, span): (&Node, Span), (other, list): (&Node, &Text)) -> Finding {
@@ -199,14 +196,14 @@ fn no_voter(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
     let first = nodes.first()?;
     let waits = |f: &Format| f.no_initial_controllers.is_some();
     let all = nodes.iter().all(|n| {
-        !formats::likely(cx.model, n).is_empty()
-            && formats::likely(cx.model, n).iter().all(waits)
+        !n.likely_formats().is_empty()
+            && n.likely_formats().iter().all(waits)
             && n.versions.within(dynamic_releases())
     });
     if !all || !(cx.cluster.complete || cx.cluster.declared) {
         return None;
     }
-    let span = formats::likely(cx.model, first).first()?.no_initial_controllers?;
+    let span = first.likely_formats().first()?.no_initial_controllers?;
     let message = format!(
         "the quorum has no initial voter, because every controller waits to be added: {}",
         join_nodes(nodes.iter())

@@ -9,8 +9,7 @@ use crate::base::english::join_all;
 use crate::base::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::voter;
-use model::quorum::is_meant_as_controller;
-use model::{Naming, guessed_joins, machine};
+use model::Naming;
 use series::needs_peers;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -38,7 +37,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn single_nodes<'m>(cx: &WholeRun<'m>) -> Vec<&'m Node> {
     let mut found = Vec::new();
     for (_, cluster) in cx.clusters().filter(|(_, cluster)| !cluster.declared) {
-        for part in guessed_joins::parts(cx.model, cluster) {
+        for part in cx.model.parts_joined_by_guess(cluster) {
             if let [only] = part.as_slice() {
                 found.extend(cx.model.node(*only));
             }
@@ -129,7 +128,8 @@ fn siblings<'m>(cx: &WholeRun<'m>, mut alone: Vec<&'m Node>, out: &mut Sink) {
 /// Is each on a machine of its own, and may the number in its name be that of the machine?
 fn are_hosts(nodes: &[&Node]) -> bool {
     nodes.iter().zip(nodes.iter().skip(1)).all(|(one, next)| {
-        machine::differs(one, next) && by_name::host_number(&one.name) != by_name::host_number(&next.name)
+        one.is_on_other_machine_than(next)
+            && by_name::host_number(&one.name) != by_name::host_number(&next.name)
     })
 }
 
@@ -431,7 +431,7 @@ fn likeness(cx: &Context<'_>, node: &Node, names_host: fn(&str) -> bool) -> Opti
 /// Is this a controller that lists only itself as a voter?
 fn is_own_quorum(node: &Node) -> bool {
     let Some(((_, voters), own)) = node.voters().zip(node.id()) else { return false };
-    is_meant_as_controller(node) && !voters.incomplete && voters.iter().map(|voter| voter.id).eq([Some(own)])
+    node.is_meant_as_controller() && !voters.incomplete && voters.iter().map(|voter| voter.id).eq([Some(own)])
 }
 
 /// That nodes belong together is a guess. But if they fail on their own, there is an error either way, and the split explains it.

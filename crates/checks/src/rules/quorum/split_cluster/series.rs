@@ -4,7 +4,6 @@
 
 use crate::base::prelude::*;
 use model::Naming;
-use model::unknown_variable::UnknownVariable;
 
 /// What the copies of one service or file share: their place, and their name without its number or letter.
 pub(super) fn key(cx: &Context<'_>, node: &Node) -> String {
@@ -56,7 +55,7 @@ pub(super) fn are_copies(cx: &Context<'_>, nodes: &[&Node]) -> bool {
 /// Services that are separate on purpose differ in their release, their networks or the variable for their cluster id.
 fn is_copy_of(cx: &Context<'_>, node: &Node, first: &Node) -> bool {
     let Some((own, other)) = cx.process_of(node).zip(cx.process_of(first)) else { return false };
-    let id_variable = |node: &Node| UnknownVariable::used_at(cx.model, node.cluster_ids.first()?.span);
+    let id_variable = |node: &Node| cx.model.compose.unknown_variables.get(&node.cluster_ids.first()?.span);
 
     node.process.map(|at| at.deployment) == first.process.map(|at| at.deployment)
         && own.image.as_ref().map(Text::as_str) == other.image.as_ref().map(Text::as_str)

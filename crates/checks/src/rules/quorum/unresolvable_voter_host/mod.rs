@@ -12,7 +12,6 @@ use crate::base::lookups::voter_lists::Listed;
 use crate::base::prelude::*;
 use model::EndpointKind;
 use model::links::{Barrier, Link};
-use model::port_variables::to_controller;
 
 /// The entries with the same host, each with the list it is in.
 type Hits<'c, 'm> = BTreeMap<String, Vec<(&'c Listed<'m>, Voter<'m>)>>;
@@ -53,7 +52,7 @@ fn by_luck(cx: &Context<'_>, list: &Listed<'_>, voter: &Voter<'_>, owners: &Owne
     let is_dockers = address::is_given_by_docker(address);
     let is_fixed = deployment.networks.iter().any(|n| !n.subnets.is_empty() || n.fixed_name.is_some())
         || process.instance.names(EndpointKind::Address).next().is_some();
-    let is_published = !matches!(to_controller(cx.model, owner, voter.port()?), Through::No);
+    let is_published = !matches!(cx.model.through_to_controller(owner, voter.port()?), Through::No);
     if !is_dockers
         || is_fixed
         || is_published
@@ -194,6 +193,6 @@ fn finding(
 
 /// The `container_name` of a node in a Swarm stack, if that is `host`.
 fn ignored_name<'m>(cx: &Context<'m>, node: &Node, host: &str) -> Option<&'m Text> {
-    let command = model::swarm::deploy_command(cx.model, node.process?.deployment)?;
+    let command = cx.model.stack_deploy(node.process?.deployment)?;
     command.ignored.iter().map(|option| &option.value).find(|name| name.as_str().eq_ignore_ascii_case(host))
 }

@@ -3,7 +3,6 @@
 use crate::base::english::join_all;
 use crate::base::prelude::*;
 use knowledge::kafka::voter::bootstrap_servers;
-use model::port_variables::to_broker;
 
 /// A setting that names the voter's container by the unresolvable host name.
 pub(super) struct OtherUse<'m> {
@@ -39,7 +38,8 @@ pub(super) fn find<'m>(cx: &Context<'m>, owner: &'m Node, host: &str) -> Vec<Oth
 
 fn is_published(cx: &Context<'_>, node: &Node, port: u16) -> bool {
     let ports = cx.process_of(node).map(|process| process.instance.ports.as_slice()).unwrap_or_default();
-    ports.iter().any(|one| one.target.covers(port)) || !matches!(to_broker(cx.model, node, port), Through::No)
+    ports.iter().any(|one| one.target.covers(port))
+        || !matches!(cx.model.through_to_broker(node, port), Through::No)
 }
 
 /// The bootstrap addresses that are `host:port`. `None` if one of their clients may resolve that name, so that it must stay.

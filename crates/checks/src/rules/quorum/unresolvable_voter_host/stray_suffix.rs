@@ -1,7 +1,6 @@
 //! KL119: one voter has the name of its service with a suffix, although the others have plain names.
 
 use crate::base::prelude::*;
-use model::port_variables::to_controller;
 
 /// Only a warning, because a name server may know the name.
 pub(super) fn finding(cx: &OneCluster<'_>) -> Option<Finding> {
@@ -25,7 +24,7 @@ pub(super) fn finding(cx: &OneCluster<'_>) -> Option<Finding> {
         || cx.process_of(node)?.instance.hostname().is_some()
         || networks.any(|network| suffix.ends_with(network))
         || !matches!(cx.model.resolve(list.node, host), Resolved::Outside(_))
-        || !matches!(to_controller(cx.model, node, voter.port()?), Through::No);
+        || !matches!(cx.model.through_to_controller(node, voter.port()?), Through::No);
     // KL116 reports lists that differ.
     if may_work || cx.listed().iter().any(|other| other.text() != list.text()) {
         return None;

@@ -11,7 +11,6 @@ use crate::base::lookups::outliers;
 use crate::base::lookups::outliers::majority::Majority;
 use crate::base::prelude::*;
 use model::links::{Barrier, Link};
-use model::quorum::is_meant_as_controller;
 use reading::text::Same;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -77,7 +76,7 @@ fn of_voter(entries: &[&Link<'_>], misnumbered: &HashMap<NodeRef, String>) -> Op
     };
     let owner = first
         .to
-        .filter(|node| (node.id() == first.asked.id || is_meant(node)) && is_meant_as_controller(node))?;
+        .filter(|node| (node.id() == first.asked.id || is_meant(node)) && node.is_meant_as_controller())?;
 
     // If its own list does not name it, another rule reports that.
     let has_list = owner.voters().is_some_and(|(_, voters)| !voters.is_empty());

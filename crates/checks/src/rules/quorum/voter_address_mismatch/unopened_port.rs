@@ -2,7 +2,6 @@
 
 use crate::base::prelude::*;
 use model::links::{Barrier, Link};
-use model::quorum::is_meant_as_controller;
 
 pub(super) fn finding(link: &Link<'_>) -> Option<Finding> {
     let Barrier::WrongPort { through: None, listener: None } = link.barrier()? else { return None };
@@ -13,7 +12,7 @@ pub(super) fn finding(link: &Link<'_>) -> Option<Finding> {
 
     // The other checks know more about such a node, and KL211 reports a controller listener that it does not open.
     let is_judged = node.controller_listeners().is_some_and(|own| !own.is_empty() || node.is_controller());
-    if is_judged || !is_meant_as_controller(node) {
+    if is_judged || !node.is_meant_as_controller() {
         return None;
     }
 

@@ -6,7 +6,6 @@ use crate::base::outcome::{
 };
 use crate::base::prelude::*;
 use model::links::{Gap, Link, Way};
-use model::quorum::is_meant_as_controller;
 
 pub(super) fn answer(cx: &Subject<'_>) -> Judgement {
     let Some(first) = cx.kraft_nodes().next() else { return does_not_apply(USES_ZOOKEEPER) };
@@ -51,7 +50,7 @@ fn share_unknown_hosts(cx: &Subject<'_>) -> bool {
 }
 
 fn names_controller(link: &Link<'_>) -> bool {
-    link.is_identified && link.to.is_some_and(is_meant_as_controller)
+    link.is_identified && link.to.is_some_and(Node::is_meant_as_controller)
 }
 
 /// Equal lists are of no use unless each controller has an entry, and each entry a controller.
@@ -60,7 +59,7 @@ fn listed_controllers(cx: &Subject<'_>, first: &Node) -> Result<String, Missing>
     let mut controllers = Vec::new();
     for node in cx.kraft_nodes() {
         node.roles().ok_or_else(|| cx.missing(node, ROLES))?;
-        if is_meant_as_controller(node) {
+        if node.is_meant_as_controller() {
             controllers.push(node.id().ok_or_else(|| cx.missing(node, "node.id"))?);
         }
     }

@@ -3,7 +3,6 @@
 //! Its list agrees with that of the cluster which it joins, so only a look at both clusters shows the fault.
 
 use crate::base::prelude::*;
-use model::quorum;
 
 /// A cluster whose controllers are all in the files.
 struct Home<'m> {
@@ -42,7 +41,7 @@ fn home<'m>(cx: &WholeRun<'m>, at: ClusterRef, cluster: &'m Cluster) -> Option<H
         return None;
     }
 
-    let mut controllers = cx.nodes(cluster).filter(|node| quorum::is_meant_as_controller(node));
+    let mut controllers = cx.nodes(cluster).filter(|node| node.is_meant_as_controller());
     let controller = controllers.next()?;
     let folder =
         controllers.fold(controller.folder.as_str(), |folder, node| path::common(folder, &node.folder));
@@ -50,17 +49,17 @@ fn home<'m>(cx: &WholeRun<'m>, at: ClusterRef, cluster: &'m Cluster) -> Option<H
 }
 
 fn finding(node: &Node, joined: &Home<'_>, beside: &Home<'_>) -> Option<Finding> {
-    let (own, expected) = (quorum::addresses(node)?, quorum::addresses(beside.controller)?);
+    let (own, expected) = (node.quorum_addresses()?, beside.controller.quorum_addresses()?);
     if own.iter().any(|entry| entry.host == "localhost" || expected.binary_search(entry).is_ok()) {
         return None;
     }
 
     let (theirs, ours) = (path::file_name(joined.folder), path::file_name(beside.folder));
     let message = format!("{node} is in the folder {ours}, but lists the controllers of {theirs}");
-    let finding = Finding::at(Code::KL116, quorum::list(node)?.slice().trim(), message)
+    let finding = Finding::at(Code::KL116, node.quorum_list()?.slice().trim(), message)
         .severity(Severity::Warning)
         .label(format!("the controllers of {theirs}"))
-        .related_value(quorum::list(beside.controller)?.slice().trim(), format!("the controllers of {ours}"))
+        .related_value(beside.controller.quorum_list()?.slice().trim(), format!("the controllers of {ours}"))
         .help(format!("A node only contacts the controllers in its own list, so this node never joins {ours}."))
         .advise(format!(
             "Use the same list as {}. If the node does belong to {theirs}, declare that in a [[cluster]] \

@@ -8,7 +8,7 @@ use crate::rules::sizes::accepted::{UNKNOWN, is_internal};
 use crate::rules::sizes::comparison::{Comparison, Fit, Limits, SOCKET_LIMIT};
 use crate::rules::sizes::producers::{Producers, Unknown};
 use model::LooseLimit;
-use model::inferred::Inferred;
+use model::Topic;
 use model::size_limits::{ForeignKey, Unsure};
 use reading::state::{Number, State};
 
@@ -202,7 +202,7 @@ pub(super) fn of_other_limits(
 /// A file that no command applies may still be for this cluster, and for any of its topics.
 fn of_topic_files(cx: &Subject<'_>, bytes: i64) -> Result<(), Missing> {
     let homes = [Some(cx.at), None];
-    for topic in homes.iter().filter_map(|home| Inferred::of(cx.model).topic_files.get(home)).flatten() {
+    for topic in homes.iter().filter_map(|home| cx.model.topic_files.get(home)).flatten() {
         let Some(limit) = &topic.limit else {
             continue;
         };
@@ -233,7 +233,7 @@ pub(super) fn of_commands(cx: &Subject<'_>) -> Result<(), Missing> {
     }
 
     let topics = cx.topics();
-    if let Some(file) = topics.clone().find_map(model::unread_config_file) {
+    if let Some(file) = topics.clone().find_map(Topic::unread_config_file) {
         let what = format!("a file that was not found may set a topic's {MAX_MESSAGE_BYTES}");
         return Err(Missing::to_supply(what, file.span(), COMPARE));
     }

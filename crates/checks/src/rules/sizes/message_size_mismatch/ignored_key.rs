@@ -2,11 +2,10 @@
 
 use crate::base::lookups::client_limits::{DEFAULT_REQUEST, MAX_REQUEST_SIZE};
 use crate::base::prelude::*;
-use model::inferred::Inferred;
 use model::size_limits::ForeignKey;
 
 pub(super) fn check(cx: &OneCluster<'_>) -> Sink {
-    let keys = Inferred::of(cx.model).size_limits.foreign_keys.get(&cx.at).into_iter().flatten();
+    let keys = cx.model.size_limits.foreign_keys.get(&cx.at).into_iter().flatten();
     keys.filter_map(|key| finding(cx, *key)).collect()
 }
 

@@ -8,8 +8,6 @@ use crate::base::lookups::size_limits::{BrokerLimit, DEFAULT_LIMIT, MESSAGE_MAX_
 use crate::base::outcome::Missing;
 use crate::base::prelude::*;
 use knowledge::neighbour::connect;
-use model::inferred::Inferred;
-use model::misplaced_limit::producer_variable;
 
 const WORKER_KEY: &str = "producer.max.request.size";
 const CONNECTOR_KEY: &str = "producer.override.max.request.size";
@@ -33,10 +31,9 @@ pub(super) fn check(
     let guests = cx.cluster.guests.iter().filter_map(|guest| cx.model.clients.get(guest.client));
     let clients: Vec<&Client> = cx.clients().chain(guests).collect();
 
-    if brokers
-        .iter()
-        .any(|broker| has_producer_limit(&broker.settings) || producer_variable(cx.model, broker).is_some())
-    {
+    if brokers.iter().any(|broker| {
+        has_producer_limit(&broker.settings) || cx.model.misplaced_producer_variable(broker).is_some()
+    }) {
         return raised_in_wrong_place(cx, brokers, &clients, has_limit);
     }
 
@@ -62,9 +59,9 @@ pub(super) fn check(
 /// Someone wants larger messages, but has only told the brokers. For a cluster whose producers set no limit.
 pub(super) fn gap(cx: &OneCluster<'_>, brokers: &[&Node]) -> Result<(), Missing> {
     let Some(ignored) = brokers.iter().find_map(|node| Ignored::on(cx, node)) else { return Ok(()) };
-    let in_code = Inferred::of(cx.model).size_limits.with_default.get(&cx.at).map(|producer| &producer.name);
+    let in_code = cx.model.size_limits.with_default.get(&cx.at).map(|producer| &producer.name);
     let mut clients = cx.clients().filter(|client| may_send_large_messages(cx, client));
-    let in_settings = clients.find(|client| model::producer_settings(client).next().is_some());
+    let in_settings = clients.find(|client| client.producer_settings().next().is_some());
     let Some(name) = in_code.or(in_settings.map(|client| &client.name)) else { return Ok(()) };
 
     let what = format!(
@@ -136,7 +133,7 @@ impl<'m> Ignored<'m> {
         let (name, key, value) = match node.settings.get(MAX_REQUEST_SIZE).or(node.settings.get(WORKER_KEY)) {
             Some(setting) => (&setting.name, setting.key(), &setting.value),
             None => {
-                let variable = producer_variable(cx.model, node)?;
+                let variable = cx.model.misplaced_producer_variable(node)?;
                 (&variable.name, WORKER_KEY, variable.value.as_ref()?)
             }
         };
@@ -165,7 +162,7 @@ fn fully_known_producer<'m>(cx: &'m OneCluster<'_>, clients: &[&'m Client]) -> O
 }
 
 fn in_code<'m>(cx: &OneCluster<'m>) -> Option<Producer<'m>> {
-    let found = Inferred::of(cx.model).size_limits.with_default.get(&cx.at).filter(|found| found.is_whole)?;
+    let found = cx.model.size_limits.with_default.get(&cx.at).filter(|found| found.is_whole)?;
     Some(Producer { name: &found.name, anchor: found.place, key: found.key.to_owned() })
 }
 

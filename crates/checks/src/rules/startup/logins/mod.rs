@@ -15,7 +15,6 @@ use crate::base::prelude::*;
 use knowledge::image::dockerfile::Built;
 use knowledge::kafka::class::{self, Found};
 use knowledge::kafka::jaas;
-use model::inferred::Inferred;
 
 const LOGIN: &str = "sasl.jaas.config";
 const ENABLED: &str = "sasl.enabled.mechanisms";
@@ -171,8 +170,7 @@ fn starts_without_file(cx: &OneNode<'_>) -> bool {
 
 /// A node with logins in its settings is unlikely to have a JAAS file too, unless one is among the files.
 fn has_all_logins_in_settings(cx: &OneNode<'_>) -> bool {
-    cx.node.settings.iter().any(|s| s.key().ends_with(LOGIN))
-        && !Inferred::of(cx.model).beside_jaas_file.contains(&cx.node.at)
+    cx.node.settings.iter().any(|s| s.key().ends_with(LOGIN)) && !cx.node.is_beside_jaas_file
 }
 
 fn absent(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>, given: Given) -> Finding {
@@ -329,7 +327,7 @@ fn given(node: &Node) -> Given {
     let Some(entry) = node.entry.as_deref() else {
         return if node.process.is_none() { Given::Perhaps } else { Given::Likely };
     };
-    let plain = image_facts(node).writes_no_jaas_file;
+    let plain = node.image_facts.writes_no_jaas_file;
     let unmapped = entry.rest.iter().filter_map(|v| Some((v.name.as_str(), v.value.as_ref()?)));
     let mapped = node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| (s.name.as_str(), &s.value));
     let by_option = unmapped.chain(mapped).any(|(name, value)| is_option(name) && may_name_file(value));

@@ -15,7 +15,7 @@ pub(in crate::rules::startup) fn allow_for_new_word(
     key: &str,
     value: &Text,
 ) -> Finding {
-    match model::newer_series(node) {
+    match node.newer_series() {
         Some(release) if finding.code == Code::KL505 && has_new_word(key, value, release.judged_as) => {
             lower_for_release(finding, Severity::Warning, release)
         }

@@ -5,10 +5,8 @@ pub(crate) mod mount;
 use crate::base::prelude::*;
 use crate::base::wording::command::{explained, path_argument};
 use knowledge::image::contents::Contents;
-use model::container_files::stock_image;
-use model::storage::dirs::{Dir, dirs};
-use model::storage::keeper::{Keeper, keeper};
-use model::storage::mounts::has_unknown_mount;
+use model::storage::dirs::Dir;
+use model::storage::keeper::Keeper;
 use reading::container::MountKind;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -52,10 +50,10 @@ fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
     if node.image.early {
         return None;
     }
-    let process = cx.process_of(node).filter(|s| !s.is_prepared && !has_unknown_mount(s))?;
+    let process = cx.process_of(node).filter(|s| !s.is_prepared && !s.has_unknown_mount())?;
     let deployment = cx.model.deployment_of(node.process)?;
-    let image = stock_image(cx.model, node)?;
-    let contents = image_facts(node).contents(image.as_str(), node.versions)?;
+    let image = cx.model.stock_image(node)?;
+    let contents = node.image_facts.contents(image.as_str(), node.versions)?;
     if process.user.as_ref().is_some_and(|u| !is_other_user(u)) {
         return None;
     }
@@ -64,14 +62,15 @@ fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
     let config =
         contents.config.map(|config| config.folder).filter(|path| node.entry.is_some() && is_mounted(path));
     let config = config.map(|path| Dir { path, set: None, setting: None });
-    let own_logs = image_facts(node)
+    let own_logs = node
+        .image_facts
         .java
         .log_folder
         .filter(|path| node.variable("LOG_DIR").is_none() && is_mounted(path))
         .map(|path| Dir { path, set: None, setting: None });
-    dirs(node).unwrap_or_default().into_iter().chain(own_logs).chain(config).find_map(|dir| {
+    node.data_dirs().unwrap_or_default().into_iter().chain(own_logs).chain(config).find_map(|dir| {
         // The image's own volume has the right owner, and hides that part of a volume at a folder above.
-        if matches!(keeper(node, process, dir.path), Keeper::Image) {
+        if matches!(node.keeper(process, dir.path), Keeper::Image) {
             return None;
         }
 
@@ -103,7 +102,7 @@ fn is_prepared(cx: &OneCluster<'_>, mount: &Mount) -> bool {
 /// A tmpfs at a folder of the image keeps the permissions of that folder, but belongs to root (moby#39466).
 fn tmpfs_of_root(process: &Process, node: &Node, contents: &Contents, mount: &Mount) -> bool {
     let target = mount.path();
-    !image_facts(node).is_in_root_group
+    !node.image_facts.is_in_root_group
         && target != "/tmp"
         && contents.gives_volume(target) == Some(true)
         && !process.switches.gives_tmpfs
@@ -279,7 +278,7 @@ fn if_only_on_host(deployment: &Deployment) -> String {
 
 fn advice(fault: &Fault<'_>, target: &str, source: &str) -> Advice {
     let user = fault.contents.user;
-    let has_data_folder = fault.contents.data.is_some() && image_facts(fault.node).data.is_some();
+    let has_data_folder = fault.contents.data.is_some() && fault.node.image_facts.data.is_some();
 
     Advice::from(match fault.kind {
         Kind::Tmpfs => format!("Set the owner in the tmpfs entry: {target}:uid={user},gid={user}."),

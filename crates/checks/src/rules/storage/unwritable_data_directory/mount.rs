@@ -5,8 +5,6 @@
 use crate::base::prelude::*;
 use crate::base::wording::command::path_argument;
 use knowledge::image;
-use model::started::Started;
-use model::storage::dirs::dirs;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for process in cx.deployment.processes.iter().filter(|s| s.build.is_none() && s.user.is_none()) {
@@ -18,7 +16,9 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 pub(crate) fn read_only(cx: &OneNode<'_>, out: &mut Sink) {
     let mounts = cx.process_of(cx.node).into_iter().flat_map(|process| &process.mounts);
     let is_data = |target: &str| {
-        dirs(cx.node).is_some_and(|dirs| dirs.iter().any(|dir| dir.path == target.trim_end_matches('/')))
+        cx.node
+            .data_dirs()
+            .is_some_and(|dirs| dirs.iter().any(|dir| dir.path == target.trim_end_matches('/')))
     };
     for mount in mounts.filter(|mount| mount.read_only && is_data(mount.target.as_str())) {
         let message =
@@ -44,7 +44,7 @@ fn folder_of_root(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> 
     let known = image::Recognised::of(image, &cx.settings_of_process(process).images);
     let contents = known.facts.contents(image.as_str(), known.image.versions)?;
 
-    let script = &Started::of(process).script;
+    let script = &process.started().script;
     let written = script.commands.iter().filter(|c| !c.delegates).flat_map(|c| &c.writes);
     written.filter(|file| file.known().is_some()).find_map(|file| {
         let mount = process.mount_at(file.as_str())?;

@@ -4,15 +4,14 @@
 //! by hand may be known by its property file.
 
 use crate::base::prelude::*;
-use model::inferred::Inferred;
-use model::stage::Stages;
+use model::BuildSource;
 
 /// The whole compose files that are stacked with another one.
 pub(super) struct FormerNames(HashSet<FileId>);
 
 impl FormerNames {
     pub(super) fn new(model: &Model) -> FormerNames {
-        let stacked = Stages::of(model).starts.values().filter(|starts| starts.independent.len() > 1);
+        let stacked = model.compose.stages.starts.values().filter(|starts| starts.independent.len() > 1);
         FormerNames(stacked.flat_map(|starts| &starts.independent).copied().collect())
     }
 
@@ -20,7 +19,7 @@ impl FormerNames {
         let node = cx.model.node(*finding.nodes.first()?)?;
         let process = cx.process_of(node)?;
         let place = finding.identity.fingerprint_file.unwrap_or(finding.primary.span.file);
-        if Inferred::of(cx.model).built_by_hand.contains(&node.process?) {
+        if process.build_source == BuildSource::Guessed {
             let file = *node.mounted_files.first()?;
             let name = path::file_name(cx.sources.name(file)).trim_end_matches(".properties");
             return Some((name.to_owned(), if place == process.file { file } else { place }));

@@ -25,8 +25,6 @@ use crate::run::variants::stages::stage_of;
 use clients::Clients;
 use former_names::FormerNames;
 use knowledge::script::unit_of_drop_in;
-use model::finished::Finished;
-use model::stage::Stages;
 use repeats::{Gist, Printed, SameFaults};
 use stage_names::{ProjectsWithAddedStages, is_proven_plain_start, repeats_on_hosts, stage_names};
 
@@ -93,7 +91,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -
         }
         let stage = stage_of(cx, finding).filter(|_| !finding.code.is_about_change());
         // Files saved from running nodes are copies, so editing them would change no node.
-        let saved = &Finished::of(cx.model).files;
+        let saved = &cx.model.finished.files;
         finding.fixes.retain(|fix| fix.edits.iter().all(|edit| !saved.contains(&edit.span.file)));
         for label in [&mut finding.primary].into_iter().chain(&mut finding.related) {
             // Kafka's sample file is in none of the user's files, so a label points at its path, and must say why.
@@ -159,7 +157,7 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
     } else {
         // `kraftlint.toml` may also refer to the node of a stage by its name without the stage.
         let names = || nodes.iter().map(|node| &node.name).chain(&finding.program);
-        let stages = Stages::of(cx.model);
+        let stages = &cx.model.compose.stages;
         if names().any(|name| stages.plain_name(name).is_some()) {
             workloads.extend(names().map(|name| stages.plain_name(name).unwrap_or_else(|| name.clone())));
         }

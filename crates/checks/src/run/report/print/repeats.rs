@@ -9,7 +9,7 @@ use crate::run::variants::other_clusters::needs::new_values;
 use crate::run::variants::other_clusters::spared::short_names;
 use crate::run::variants::stages::stage_of;
 use model::mention::{Mention, names_in, renamed, unmarked};
-use model::stage::{Stage, StageKind, Stages};
+use model::stage::{Stage, StageKind};
 use model::{DeploymentRef, Variant};
 use reading::compose::Basis;
 
@@ -34,7 +34,7 @@ impl Gist {
     pub(super) fn of(cx: &Context<'_>, finding: &Finding, is_in_variant: bool) -> Gist {
         let mut message = names::message(finding);
         if stage_of(cx, finding).is_some()
-            || names_in(&message).any(|name| Stages::of(cx.model).has_name(name))
+            || names_in(&message).any(|name| cx.model.compose.stages.has_name(name))
         {
             message = renamed(&message, |one| Mention {
                 name: one.name.rsplit(['/', ':']).next().unwrap_or(one.name),
@@ -185,7 +185,7 @@ impl<'m> Families<'m> {
     fn new(model: &'m Model) -> Families<'m> {
         let mut names: HashMap<_, Vec<_>> = HashMap::default();
         // It only has the findings that no other stage has.
-        for stage in Stages::of(model).all.values().filter(|stage| stage.basis != Basis::Plain) {
+        for stage in model.compose.stages.all.values().filter(|stage| stage.basis != Basis::Plain) {
             names.entry(stage.first).or_default().push(stage.name.as_str());
         }
         Families(names)

@@ -6,7 +6,7 @@ use crate::base::diagnostic::{AddedStages, PLAIN_START, is_plain_start};
 use crate::base::platform::containers::project_with_overlays;
 use crate::base::prelude::*;
 use crate::run::variants::stages::stage_of;
-use model::stage::{Stage, StageKind, Stages};
+use model::stage::{Stage, StageKind};
 use model::{DeploymentRef, Variant};
 use reading::by_name;
 use reading::compose::Basis;
@@ -37,7 +37,7 @@ pub(super) struct ProjectsWithAddedStages(HashSet<DeploymentRef>);
 
 impl ProjectsWithAddedStages {
     pub(super) fn new(cx: &Context<'_>) -> ProjectsWithAddedStages {
-        let added = Stages::of(cx.model).all.values().filter(|stage| is_added(cx, stage));
+        let added = cx.model.compose.stages.all.values().filter(|stage| is_added(cx, stage));
         ProjectsWithAddedStages(added.map(|stage| stage.first).collect())
     }
 

@@ -9,7 +9,6 @@ use crate::base::english::these_lines;
 use crate::base::platform::containers::project_with_overlays;
 use crate::base::prelude::*;
 use crate::base::survey::{Action, Need};
-use model::stage::Stage;
 use reading::compose::{is_default_file, stage_in};
 
 const MAPPING: Notation = Notation::Mapping { quotes_numbers: false };
@@ -139,7 +138,7 @@ impl OwnFiles<'_, '_> {
         {
             return Some(NewFile { name: override_file, is_found: true });
         }
-        let stage = Stage::of_process(self.cx.model, Some(service)).and_then(|stage| stage_in(&stage.name));
+        let stage = self.cx.model.stage_of(Some(service)).and_then(|stage| stage_in(&stage.name));
         let words = stage.as_deref().into_iter().chain(["local", "own"]);
         let mut names = words.map(|word| format!("{stem}.{word}.{extension}"));
         Some(NewFile { name: names.find(|name| self.cx.sources.find(name).is_none())?, is_found: false })
@@ -186,7 +185,7 @@ impl OwnFiles<'_, '_> {
     /// A stage with an env file of its own needs no new compose file, if each value is a variable of that file.
     fn in_env_file(&self, first: ProcessRef, variables: &Variables) -> Option<OwnLines> {
         let (project, service) = (self.cx.model.deployment_of(first)?, self.cx.model.process(first)?);
-        let file = Stage::of_process(self.cx.model, Some(first))?.own_file?;
+        let file = self.cx.model.stage_of(Some(first))?.own_file?;
         if !project.env_files.contains(&file)
             || !self.is_own(block_around(self.cx.sources, Span::new(file, 0..0), 0))
         {

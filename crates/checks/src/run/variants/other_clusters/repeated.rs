@@ -6,7 +6,6 @@ use crate::base::prelude::*;
 use crate::base::settings::picks_one_start;
 use crate::base::survey::Outside;
 use knowledge::kafka::cluster_id::IdValue;
-use model::stage::Stages;
 
 /// What a survey has in common with its run.
 #[derive(Default)]
@@ -87,7 +86,7 @@ impl<'m> Side<'_, 'm> {
         if let Some(deployment) = model.deployment_of(node.process) {
             files.extend(deployment.files.iter().chain(&deployment.env_files));
         }
-        let starts = node.process.and_then(|process| Stages::of(model).starts.get(&process.deployment));
+        let starts = node.process.and_then(|process| model.compose.stages.starts.get(&process.deployment));
         if let Some(start) = starts.and_then(|starts| starts.all.first()) {
             files.extend(start.variables.iter().map(|(name, _)| name.file()));
         }

@@ -4,7 +4,6 @@ use std::cell::OnceCell;
 use std::ops::RangeInclusive;
 
 use crate::base::prelude::*;
-use model::written::texts_of_container;
 
 /// A place that gives something to a node of a cluster, or to a program beside it.
 #[derive(Clone, Copy)]
@@ -114,7 +113,7 @@ impl<'m> Usages<'m> {
             add(process, node.settings.iter().flat_map(|setting| setting.overrides.clone()).collect(), true);
         }
         for process in self.processes(at) {
-            add(Some(process), places_of_texts(texts_of_container(process)), false);
+            add(Some(process), places_of_texts(process.texts()), false);
             let overridden = process.environment.iter().flat_map(|variable| variable.overrides.clone());
             add(Some(process), overridden.collect(), true);
         }

@@ -115,7 +115,7 @@ impl<'m> View<'m> {
         for &cluster in clusters {
             let reader = nodes(self.cx, cluster).find(|node| self.reads(node, need.place.file));
             let Some(node) = reader.or_else(|| nodes(self.cx, cluster).next()) else { continue };
-            let stage = Stage::of(self.cx.model, node).map(Stage::label);
+            let stage = self.cx.model.stage_of(node.process).map(Stage::label);
             let has_same_files = self.compose_files(cluster) == own_files;
             // An overlay keeps the names of the base's nodes, so these would not tell the clusters apart.
             let overlay = last_overlay(self.cx, node).filter(|_| !has_same_files);

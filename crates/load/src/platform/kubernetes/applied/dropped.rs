@@ -12,7 +12,7 @@ use model::applied::{Applied, Applier};
 /// Also adds a doubt for each file of Kafka about which that is not clear.
 pub(crate) fn find(reader: &Reader<'_>, now: &mut Applied) -> HashSet<FileId> {
     let Some(earlier) = reader.options.earlier else { return HashSet::default() };
-    let mut change = Change::new(reader, Applied::of(earlier.model), now);
+    let mut change = Change::new(reader, &earlier.model.applied, now);
 
     loop {
         let count = change.dropped.len();

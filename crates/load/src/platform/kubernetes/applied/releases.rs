@@ -38,7 +38,7 @@ impl Releases<'_> {
             used: written.own.clone(),
             deployer: written.installer.and_then(|installer| installer.deployer),
         };
-        if let Some(then) = reader.options.earlier.map(|earlier| Applied::of(earlier.model))
+        if let Some(then) = reader.options.earlier.map(|earlier| &earlier.model.applied)
             && let Some([was]) = then.releases.get(&key).map(Vec::as_slice)
             && !self.applied.releases.contains_key(&key)
         {

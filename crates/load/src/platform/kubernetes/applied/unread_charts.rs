@@ -3,7 +3,7 @@
 use super::super::charts::Charts;
 use super::super::installs::Install;
 use crate::shared::prelude::*;
-use model::applied::{Applied, ReleaseName};
+use model::applied::ReleaseName;
 use reading::source::role_of;
 
 /// A plan compares commands and deployers by itself, but not a helmfile, a task or Terraform.
@@ -24,7 +24,7 @@ pub(crate) fn add(reader: &Reader<'_>, charts: &Charts, installs: Vec<Install>, 
         .iter()
         .map(|release| path::parent(reader.sources.name(release.place.file)))
         .collect();
-    let now = Applied::of_mut(model);
+    let now = &mut model.applied;
     for install in installs {
         let folder = install.chart_folders().into_iter().find(|folder| charts.is_for_kafka(folder));
         if let Some(folder) = folder.filter(|folder| !of_bitnami.contains(folder.as_str())) {
@@ -38,7 +38,7 @@ pub(crate) fn add(reader: &Reader<'_>, charts: &Charts, installs: Vec<Install>, 
     }
 
     let Some(earlier) = reader.options.earlier else { return };
-    for (chart, was) in &Applied::of(earlier.model).unread_releases {
+    for (chart, was) in &earlier.model.applied.unread_releases {
         if now.unread_releases.get(chart).is_some_and(|is| was.iter().any(|name| !is.contains(name))) {
             now.doubts.insert(format!(
                 "{chart}: this Helm chart was not rendered, and a release of it loses its name or namespace"

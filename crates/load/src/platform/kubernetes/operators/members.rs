@@ -8,7 +8,6 @@ use crate::platform::copies;
 use crate::shared::prelude::*;
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use knowledge::kafka::version::Named;
-use model::handling::Handling;
 use model::{
     Endpoint, EndpointKind, Evidence, Instance, Member, Networking, ObjectName, Operator, Phase, Witness,
     Workload,
@@ -175,10 +174,8 @@ impl<'m> Members<'m> {
             }
             if group.all.reader.options.is_compared {
                 node.cluster_ids.extend(pod.cluster_id.map(given_id));
-                let at = self.model.nodes.next();
-                let handling = Handling::of_mut(self.model, at);
-                handling.is_on_hold = pod.is_paused;
-                handling.operator_release =
+                node.handling.is_on_hold = pod.is_paused;
+                node.handling.operator_release =
                     cluster.spec.str("image.init").rsplit_once(':').map(|(_, tag)| tag.to_owned());
             }
             self.model.add(node);

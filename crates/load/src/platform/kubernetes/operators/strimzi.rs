@@ -12,6 +12,7 @@ use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::schema;
 use knowledge::strimzi::CLUSTER_LABEL;
+use model::strimzi_details::StrimziDetails;
 use model::{
     Pool, Strimzi, StrimziCluster, StrimziConnector, StrimziListener, StrimziMirror, StrimziWorker,
     TopicOrUser,
@@ -78,6 +79,7 @@ impl<'m> Resource<'m> {
             node: NodeRef::default(),
             pools: Vec::new(),
             owns_pools: false,
+            details: StrimziDetails::default(),
             api: self.root.text("apiVersion").and_then(|api| Some(api.slice().split_once(b'/')?.1.to_text())),
             version: kafka.text("version"),
             metadata_version: kafka.text("metadataVersion"),

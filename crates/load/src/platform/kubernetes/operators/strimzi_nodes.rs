@@ -16,7 +16,6 @@ use super::topics;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::strimzi::Release;
-use model::applied::Applied;
 use model::strimzi_details::StrimziDetails;
 use model::{Operator, Platform, Pool, StrimziCluster};
 use reading::text::HOLE;
@@ -47,10 +46,9 @@ pub(super) fn add(resources: &[Found<'_>], others: &OtherAppliers<'_>, members: 
         cluster.node = members.add(Operator::Strimzi, found, pods, !pools.is_open);
         firsts.push(cluster.node);
         let lost_pools = lost_pools::find(found, &pools, &unlabelled, others);
-        StrimziDetails { lost_pools, ..strimzi_details::read(found, &pools) }
-            .add_to(members.model, cluster.node);
+        cluster.details = StrimziDetails { lost_pools, ..strimzi_details::read(found, &pools) };
         if cluster.is_patched && keeps_version(found) {
-            Applied::of_mut(members.model).settled_versions.insert(cluster.name.span());
+            members.model.applied.settled_versions.insert(cluster.name.span());
         }
         if let Some(Platform::Kubernetes(own)) =
             members.model.deployments.get_mut(found.at).map(|own| &mut own.platform)

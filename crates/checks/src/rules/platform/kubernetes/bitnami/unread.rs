@@ -2,11 +2,10 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::supply::{CHART_VERSION, FINISHED_FILE, or_finished_file};
-use model::finished::Finished;
 use model::{BitnamiRelease, Lack};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    let finished = &Finished::of(cx.model).charts;
+    let finished = &cx.model.finished.charts;
     let open = cx.model.bitnami_releases.iter().filter(|release| !finished.contains(&release.place));
     let mut seen = HashSet::default();
     out.extend(open.filter_map(finding).filter(|one| seen.insert(one.primary.span)));

@@ -7,7 +7,7 @@ use crate::base::prelude::*;
 use crate::base::wording::old_disks;
 use crate::rules::changes::advice::NEW_CLUSTER;
 use model::TopicResource;
-use model::applied::{Applied, Placed};
+use model::applied::Placed;
 use model::deployer::{self, Move};
 use model::storage::disks::Disk;
 
@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {
 }
 
 fn moved<'m>(cx: &WholeChange<'m>, Pair { old, new }: Pair<'_>) -> Option<Move<'m>> {
-    deployer::moved(deployer::placed(&cx.before.model, old)?, deployer::placed(cx.model, new)?)
+    deployer::moved(cx.before.model.placement_of(old)?, cx.model.placement_of(new)?)
 }
 
 fn of_node(cx: &WholeChange<'_>, pair: Pair<'_>) -> Option<Finding> {
@@ -76,11 +76,11 @@ fn of_topic(cx: &WholeChange<'_>, topic: &TopicChange<'_>) -> Option<Finding> {
 }
 
 fn placed<'m>(model: &'m Model, topic: &TopicResource) -> Option<&'m Placed> {
-    Applied::of(model).objects.get(&(topic.folder.clone(), topic.object.name.span()))
+    model.applied.objects.get(&(topic.folder.clone(), topic.object.name.span()))
 }
 
 fn is_only_in(model: &Model, node: &Node, namespace: &Text) -> bool {
-    let own = match deployer::placed(model, node).map(|placed| placed.targets.as_slice()) {
+    let own = match model.placement_of(node).map(|placed| placed.targets.as_slice()) {
         Some([only]) => only.namespace.as_ref(),
         _ => node.member.as_ref().and_then(|member| member.object.namespace.as_ref()),
     };

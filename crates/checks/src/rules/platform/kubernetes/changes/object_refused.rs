@@ -11,7 +11,7 @@ use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::base::wording::command::{explained, object_name};
 use crate::rules::changes::save_data::before_deleting_pods;
-use model::admission::{FixedObject, Updates};
+use model::admission::FixedObject;
 
 /// If a claim leaves these out, the cluster fills them in. The new value may be that one.
 const FILLED_IN: [&str; 2] = ["storageClassName", "volumeName"];
@@ -19,8 +19,8 @@ const FILLED_IN: [&str; 2] = ["storageClassName", "volumeName"];
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let (mut workloads, mut objects) = (HashSet::default(), HashSet::default());
     for pair in cx.pairs() {
-        let Some(before) = Updates::of(&cx.before.model, pair.old) else { continue };
-        let Some(after) = Updates::of(cx.model, pair.new) else { continue };
+        let Some(before) = cx.before.model.updates_of(pair.old) else { continue };
+        let Some(after) = cx.model.updates_of(pair.new) else { continue };
         if !workloads.insert(std::ptr::from_ref(after)) {
             continue;
         }

@@ -2,13 +2,13 @@
 
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
-use model::applied::{Applied, Location, SecretSource, SecretUse};
+use model::applied::{Location, SecretSource, SecretUse};
 
 const LOGINS: [&str; 3] = ["scram-sha-512", "tls", "tls-external"];
 
 pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {
     let mut reported = HashSet::default();
-    for need in &Applied::of(cx.model).secret_uses {
+    for need in &cx.model.applied.secret_uses {
         let Some(user) = earlier_user(cx, need) else { continue };
         if let Some(change) = loss(cx, need, user)
             && reported.insert((&user.location, need.secret.as_str()))
@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {
 
 /// The objects that may make the Secret.
 fn sources<'m>(model: &'m Model, need: &SecretUse) -> Vec<&'m SecretSource> {
-    let named = Applied::of(model).secrets.get(need.secret.as_str()).into_iter().flatten();
+    let named = model.applied.secrets.get(need.secret.as_str()).into_iter().flatten();
     named.filter(|source| may_meet(&source.location, &need.location)).collect()
 }
 

@@ -4,7 +4,7 @@
 
 use super::resources::clusters;
 use crate::base::prelude::*;
-use model::strimzi_details::{ListenerHosts, StrimziDetails};
+use model::strimzi_details::ListenerHosts;
 use model::{StrimziCluster, StrimziListener};
 
 pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -18,7 +18,7 @@ pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// A spare entry alone does no harm: it may be for the next broker.
 fn for_other_ids(cx: &Context<'_>, cluster: &StrimziCluster, listener: &StrimziListener) -> Option<Finding> {
-    let hosts = hosts_of(cx, cluster, listener)?;
+    let hosts = hosts_of(cluster, listener)?;
     // KL643 reports the brokers without a host.
     if hosts.brokers.is_empty() || (needs_hosts(listener) && !hosts.has_template) {
         return None;
@@ -50,11 +50,10 @@ pub(super) fn needs_hosts(listener: &StrimziListener) -> bool {
 }
 
 pub(super) fn hosts_of<'m>(
-    cx: &Context<'m>,
-    cluster: &StrimziCluster,
+    cluster: &'m StrimziCluster,
     listener: &StrimziListener,
 ) -> Option<&'m ListenerHosts> {
-    StrimziDetails::of(cx.model, cluster.node)?.listeners.iter().find(|hosts| hosts.port == listener.number)
+    cluster.details.listeners.iter().find(|hosts| hosts.port == listener.number)
 }
 
 /// Empty unless all of them are known.

@@ -7,7 +7,6 @@ use crate::base::advice::fewer_replicas::for_brokers;
 use crate::base::faults::temporary_data::Purpose;
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
-use model::strimzi_details::StrimziDetails;
 use model::{Pool, StrimziCluster, StrimziWorker, TopicOrUser};
 
 /// Resources by the name of their cluster, alone and with their folder. Several environments often use the same name.
@@ -65,9 +64,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         if !is_patched {
             found.extend(several_disks(cluster, pools, versions));
         }
-        let details = StrimziDetails::of(cx.model, cluster.node);
         // `lost_pool` reports the pool that has the missing role.
-        let mut lost = details.iter().flat_map(|details| &details.lost_pools);
+        let mut lost = cluster.details.lost_pools.iter();
         let has_all_pools =
             !lost.any(|pool| matches!(pool.omission, model::strimzi_details::Omission::Label));
         if has_all_pools {
@@ -78,7 +76,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         }
         found.extend(stray_pool(cx, cluster, pools));
         found.extend(unknown_mode(cluster));
-        if details.is_some_and(|details| details.enables_pools) {
+        if cluster.details.enables_pools {
             found.extend(controllers_with_zookeeper(cluster, pools));
         }
         found.extend(without_annotations(cluster, pools, versions));

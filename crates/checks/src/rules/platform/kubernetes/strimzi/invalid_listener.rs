@@ -92,7 +92,7 @@ fn in_hosts<'m>(
         return None;
     }
 
-    let hosts = hosts_of(cx, cluster, listener)?;
+    let hosts = hosts_of(cluster, listener)?;
     if !hosts.has_bootstrap {
         let advice = "Set configuration.bootstrap.host.";
         return Some(((&listener.kind, "has no bootstrap host".into(), advice.into()), true));

@@ -4,13 +4,12 @@ use super::resources::clusters;
 use crate::base::prelude::*;
 use knowledge::strimzi::CLUSTER_LABEL;
 use model::StrimziCluster;
-use model::strimzi_details::{LostPool, Omission, StrimziDetails};
+use model::strimzi_details::{LostPool, Omission};
 
 pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for cluster in clusters(cx) {
-        let Some(details) = StrimziDetails::of(cx.model, cluster.node) else { continue };
         let (mut found, mut unlabelled) = (Vec::new(), Vec::new());
-        for LostPool { name, omission } in &details.lost_pools {
+        for LostPool { name, omission } in &cluster.details.lost_pools {
             match omission {
                 Omission::Label => unlabelled.push(name),
                 Omission::Resource { path, after } => {

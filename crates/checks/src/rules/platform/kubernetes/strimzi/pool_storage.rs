@@ -5,15 +5,13 @@
 use super::resources::clusters;
 use crate::base::prelude::*;
 use model::Pool;
-use model::strimzi_details::{StorageField, StorageGap, StrimziDetails};
+use model::strimzi_details::{StorageField, StorageGap};
 
 const FROZEN: &str = "Strimzi ignores every change to the storage of such a pool.";
 
 pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for cluster in clusters(cx) {
-        let Some(details) = StrimziDetails::of(cx.model, cluster.node) else { continue };
-
-        let mut found = Vec::from_iter(details.storage_gaps.iter().map(missing_field));
+        let mut found = Vec::from_iter(cluster.details.storage_gaps.iter().map(missing_field));
         for pool in &cluster.pools {
             found.extend(repeated_id(pool).or_else(|| second_metadata_volume(pool)));
         }

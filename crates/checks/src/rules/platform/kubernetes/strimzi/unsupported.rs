@@ -5,7 +5,6 @@ use crate::base::english::join_all;
 use crate::base::prelude::*;
 use knowledge::strimzi::Release;
 use model::StrimziCluster;
-use model::applied::Applied;
 
 /// The Kafka that a cluster is to run.
 struct Wanted<'m> {
@@ -59,7 +58,7 @@ fn exactly(version: &str) -> VersionSet {
 }
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    let settled = &Applied::of(cx.model).settled_versions;
+    let settled = &cx.model.applied.settled_versions;
     for cluster in
         clusters(cx).filter(|cluster| !cluster.is_patched || settled.contains(&cluster.name.span()))
     {
