@@ -111,7 +111,7 @@ fn microseconds(node: &str, releases: VersionSet) -> Outcome<f64> {
             return Err(format!("{} clusters of {NODES} nodes", loaded.clusters.len()).into());
         }
         let start = Instant::now();
-        let report = rules::check(loaded, &settings);
+        let report = rules::examine(loaded, &settings);
         least = least.min(start.elapsed());
         black_box(report);
     }

@@ -70,7 +70,7 @@ pub(crate) fn one(
     files: &dyn Files,
     finding: &Diagnostic,
 ) -> Option<Vec<Edit>> {
-    let settings = engine::nested::at(&input.settings, [report.sources.name(finding.primary.span.file)]);
+    let settings = input.settings.at([report.sources.name(finding.primary.span.file)]);
     let reason = if settings.require_reason { "TODO: why" } else { "" };
     let mut writer = Writer::new(report, input, files, reason);
     let (file, line) = line_of(finding.own_place(), report);

@@ -6,16 +6,17 @@
 
 use reading::hash::{HashMap, HashSet};
 
-use engine::cluster::{self, IdSource, IdValue, Lookup, Model};
+use engine::cluster::{self, Lookup, Model};
 use engine::diagnostic::About;
 use engine::diagnostic::{self, Code, Diagnostic, Effect, Severity};
+use engine::homes;
 use engine::kafka::catalog::{self, ChangeKind, DefaultValue, KeyChange, Scope};
 use engine::kafka::cluster_id;
+use engine::kafka::cluster_id::{IdSource, IdValue};
 use engine::kafka::version::{Parts, VersionSet};
 use engine::lint;
 use engine::report::{Report, Suppressed};
 use engine::settings::Settings;
-use engine::{homes, nested};
 use reading::sort::Order as _;
 use reading::source::Files;
 
@@ -113,7 +114,7 @@ pub(crate) fn compare_runs(
     to: VersionSet,
 ) -> Upgrade {
     let (mut before, model) = run(settings);
-    let (mut after, new_model) = run(&nested::with_release(settings, Some(to)));
+    let (mut after, new_model) = run(&settings.with_release(Some(to)));
     let nodes = nodes((&before, &model), &after, settings, to);
     let defaults = defaults(&model, &new_model, &nodes);
     let refusals = stored_ids(&model, (&after, &new_model), settings);
@@ -141,7 +142,7 @@ fn nodes(
     to: VersionSet,
 ) -> Vec<Node> {
     let starts: HashMap<&str, Option<bool>> = after.nodes().map(|n| (n.name.as_str(), n.starts)).collect();
-    let is_set = |node| nested::at(settings, homes::of_node(&before.sources, node)).kafka_version.is_some();
+    let is_set = |node| settings.at(homes::of_node(&before.sources, node)).kafka_version.is_some();
     let told: HashMap<&str, bool> =
         model.nodes.iter().map(|n| (n.name.as_str(), is_set(n) || n.is_release_told())).collect();
     let all = before.nodes();
@@ -181,9 +182,8 @@ fn stored_ids(before: &Model, (report, after): (&Report, &Model), settings: &Set
     };
     let upgraded =
         after.nodes.iter().filter(|node| formatted.contains(node.name.as_str()) && !node.versions.meets(old));
-    let is_wanted = |node: &&cluster::Node| {
-        nested::at(settings, homes::of_node(&report.sources, node)).wants(Code::KL132)
-    };
+    let is_wanted =
+        |node: &&cluster::Node| settings.at(homes::of_node(&report.sources, node)).wants(Code::KL132);
     upgraded.filter(is_wanted).filter_map(refusal).collect()
 }
 

@@ -8,7 +8,6 @@ use crate::ignore::{self, Comments};
 use crate::input::Input;
 use crate::{fix, output};
 use engine::diagnostic::Edit;
-use engine::nested;
 use engine::report::Report;
 use reading::source::{FileId, Files as _, ReadError};
 
@@ -69,7 +68,7 @@ pub(super) fn run(report: Report, input: &Input, reason: &str) -> Result<Report,
 /// Do the top-level settings require a reason, or those of a folder that would get a comment?
 fn needs_reason(report: &Report, input: &Input) -> bool {
     let mut files = report.diagnostics.iter().map(|finding| report.sources.name(finding.primary.span.file));
-    input.settings.require_reason || files.any(|file| nested::at(&input.settings, [file]).require_reason)
+    input.settings.require_reason || files.any(|file| input.settings.at([file]).require_reason)
 }
 
 /// A list of deletions that gets more lines.

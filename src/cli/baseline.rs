@@ -10,7 +10,6 @@ use crate::invocation::{Purpose, typed_path};
 use crate::output::plain;
 use crate::output::text::{Audience, tame};
 use engine::diagnostic::{self, Baseline};
-use engine::nested;
 use engine::path_base::PathBase;
 use engine::rules::join_names;
 
@@ -74,14 +73,14 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
 fn outer_base<'i>(input: &'i Input, written: &str) -> Option<&'i PathBase> {
     let own = &input.settings.path_base;
     let whole = |name: &str| reading::source::path::join(&own.working_directory, name);
-    let mut outer = nested::folders(&input.settings).values().iter().filter(|folder| folder.is_outer);
+    let mut outer = input.settings.run.folders.values().iter().filter(|folder| folder.is_outer);
     let owner = outer.rfind(|folder| folder.baseline_file.as_deref().map(whole) == Some(whole(written)))?;
     Some(&owner.settings.path_base)
 }
 
 /// A run writes one file, with the findings of all folders.
 fn other_baselines(input: &Input, written: &str) -> Option<String> {
-    let folders = nested::folders(&input.settings).values();
+    let folders = input.settings.run.folders.values();
     let files = folders.iter().filter_map(|folder| folder.baseline_file.as_deref());
     let files = Vec::from_iter(files.filter(|file| *file != written));
     if files.is_empty() {

@@ -12,7 +12,7 @@ use crate::output::plan;
 use crate::plan::{Cluster, Plan, Verdict};
 use engine::diagnostic::{Diagnostic, Severity};
 use engine::homes;
-use engine::nested::{self, Owners};
+use engine::nested::Owners;
 use engine::rules::Revision;
 use engine::settings::{Detail, Settings};
 
@@ -26,7 +26,7 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     saved_state::read(&mut input, &args.state)?;
     baseline::choose(&mut input, args.baseline.as_deref(), args.no_baseline)?;
     input.settings.detail = Detail::Names;
-    input.settings.is_for_plan = true;
+    input.settings.run.is_for_plan = true;
     let progress = Progress::start(&input.reads, false);
     read::earlier(&mut input, args.since.as_deref().or(Some("HEAD")), args.before.as_deref())?;
     let files = input.disk();
@@ -162,7 +162,7 @@ fn objections<'s>(
     let mut all =
         Vec::from_iter(plan.harm_outside().map(|finding| Objection::Refusal(owners.settings(finding))));
     if !plan.unknown.is_empty() {
-        all.extend(nested::all(top).map(Objection::Doubt));
+        all.extend(top.with_nested().map(Objection::Doubt));
     }
 
     for cluster in &plan.clusters {
@@ -191,8 +191,7 @@ fn settings_of_nodes<'s>(
     let nodes = &cluster.nodes;
     let later = nodes.later().map(|node| (node, after));
     let all = later.chain(nodes.removed.iter().map(|node| (*node, before)));
-    let found = Vec::from_iter(
-        all.map(|(node, revision)| nested::at(top, homes::of_node(&revision.report.sources, node))),
-    );
+    let found =
+        Vec::from_iter(all.map(|(node, revision)| top.at(homes::of_node(&revision.report.sources, node))));
     if found.is_empty() { vec![top] } else { found }
 }

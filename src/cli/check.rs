@@ -19,7 +19,7 @@ use crate::input::{FixUse, Input, baseline};
 use crate::output::{self, Format, Options};
 use engine::cluster::Model;
 use engine::diagnostic::{Diagnostic, Severity};
-use engine::nested::{self, Owners};
+use engine::nested::Owners;
 use engine::report::Report;
 use engine::rules::rollout::is_harmless_repair;
 use engine::settings::{Detail, Settings};
@@ -131,7 +131,9 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
                 fixed: args.fix.then_some(fixed),
                 has_output_file: args.output_file.is_some(),
                 is_strict: input.settings.strict,
-                tolerates_warnings: nested::all(&input.settings)
+                tolerates_warnings: input
+                    .settings
+                    .with_nested()
                     .all(|one| one.fail_on == Some(Severity::Error)),
                 fails: matches!(outcome, Outcome::Findings),
             };
@@ -222,7 +224,7 @@ fn fails(finding: &Diagnostic, settings: &Settings) -> bool {
 
 /// Can a hint decide the exit code?
 pub(super) fn fails_on_hints(input: &Input) -> bool {
-    nested::all(&input.settings).any(|settings| settings.fail_on == Some(Severity::Info))
+    input.settings.with_nested().any(|settings| settings.fail_on == Some(Severity::Info))
 }
 
 /// Are hints shown to people? Where they decide the exit code, and to who asks for them or for single rules.

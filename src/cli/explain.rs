@@ -59,9 +59,7 @@ fn is_policy(args: &Explain) -> bool {
     } else {
         read::input(&args.reading, &rules)
     };
-    input.is_ok_and(|input| {
-        engine::nested::all(&input.settings).any(|settings| settings.has_policy(&args.what))
-    })
+    input.is_ok_and(|input| input.settings.with_nested().any(|settings| settings.has_policy(&args.what)))
 }
 
 /// Is there a file called `name`, or does it look like that of a log?

@@ -7,7 +7,6 @@ use same_file::is_same_file;
 
 use super::Failure;
 use crate::input::Input;
-use engine::nested;
 use engine::report::Report;
 use engine::rules::log::without_colours;
 use reading::by_name;
@@ -65,15 +64,15 @@ fn found_files(input: &Input, report: &Report) -> Vec<PathBuf> {
 fn named_files(input: &Input, baseline: Option<&str>) -> Vec<PathBuf> {
     let mut names = Vec::from_iter(input.allowed.iter().map(String::as_str));
     names.extend(input.stdin.as_ref().map(|stdin| stdin.name.as_str()));
-    for settings in nested::all(&input.settings) {
+    for settings in input.settings.with_nested() {
         names.extend(settings.file.as_ref().map(|file| file.name.as_str()));
-        names.extend(nested::surroundings(settings).extended.iter().map(|base| base.file.name.as_str()));
+        names.extend(settings.run.surroundings.extended.iter().map(|base| base.file.name.as_str()));
     }
 
     names.extend(baseline.into_iter().chain(input.baseline_file.as_deref()));
-    let folders = nested::folders(&input.settings).values();
+    let folders = input.settings.run.folders.values();
     names.extend(folders.iter().filter_map(|folder| folder.baseline_file.as_deref()));
-    for state in &input.settings.states {
+    for state in &input.settings.run.states {
         names.extend(state.files.iter().map(|(name, _)| name.as_str()));
     }
     names.into_iter().map(PathBuf::from).collect()

@@ -119,7 +119,7 @@ pub(super) fn complete(
     let choice = choice(rules, &input.settings)?;
     input.settings.choose(&choice);
     if rules.no_ignore_comments {
-        input.settings.disregard_comments();
+        input.settings.disregards_comments = true;
     }
     Ok(())
 }
@@ -170,9 +170,7 @@ fn patterns(option: &str, texts: &[String], settings: &Settings) -> Result<Vec<P
         .iter()
         .map(|text| {
             let pattern = Pattern::new(text.trim());
-            if pattern.codes().is_empty()
-                && !engine::nested::all(settings).any(|one| one.has_policy(text.trim()))
-            {
+            if pattern.codes().is_empty() && !settings.with_nested().any(|one| one.has_policy(text.trim())) {
                 return Err(Failure(format!("{option}: there is no rule `{text}`{}", nearest_rule(text))));
             }
             Ok(pattern)

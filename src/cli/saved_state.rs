@@ -22,9 +22,9 @@ pub(super) fn read(input: &mut Input, args: &StateArgs) -> Result<(), Failure> {
             }
             _ => StateFolder::read(&native::from_user(argument), None),
         };
-        input.settings.states.push(folder.map_err(|why| failure(&why, &input.invocation))?);
+        input.settings.run.states.push(folder.map_err(|why| failure(&why, &input.invocation))?);
     }
-    if input.settings.states.iter().any(|folder| folder.cluster.is_some()) {
+    if input.settings.run.states.iter().any(|folder| folder.cluster.is_some()) {
         resolve_short_names(input);
     }
     Ok(())
@@ -38,7 +38,7 @@ fn resolve_short_names(input: &mut Input) {
         [""].into_iter().chain(roots).flat_map(|root| ClusterNames::inside(&report, root).for_options()),
     );
 
-    for (saved, folder) in model.states.iter().zip(&mut input.settings.states) {
+    for (saved, folder) in model.states.iter().zip(&mut input.settings.run.states) {
         let (Owner::Nobody, Some(name)) = (&saved.owner, &mut folder.cluster) else { continue };
         if let Some((long, _)) = names.iter().find(|(_, short)| short == name.trim_end_matches('/')) {
             (*long).clone_into(name);
@@ -48,7 +48,7 @@ fn resolve_short_names(input: &mut Input) {
 
 /// A run that passes without its state would say more than it has checked.
 pub(super) fn require_use(input: &Input, model: &Model, report: &Report) -> Result<(), Failure> {
-    for (saved, folder) in model.states.iter().zip(&input.settings.states) {
+    for (saved, folder) in model.states.iter().zip(&input.settings.run.states) {
         if let Some(why) = why_unused(saved, folder.cluster.as_deref(), report) {
             return Err(failure(&why, &input.invocation));
         }

@@ -1,14 +1,13 @@
 //! What the user is told about the settings files of a run: which ones count, and what has no effect in them.
 
 use crate::config;
-use engine::nested;
 use engine::rules::join_names;
 use engine::settings::Settings;
 use reading::source::{fs, path};
 
 /// One line for each file, for `--show-files`.
 pub(crate) fn files(top: &Settings) -> Vec<String> {
-    let folders = nested::folders(top).values();
+    let folders = top.run.folders.values();
     let used = folders.iter().filter(|folder| !folder.is_outer).map(|folder| &folder.settings);
 
     let mut lines = Vec::new();
@@ -29,21 +28,21 @@ pub(crate) fn files(top: &Settings) -> Vec<String> {
 
 /// The nearest settings file above that at `name`.
 fn file_above(top: &Settings, name: &str) -> Option<String> {
-    if nested::folders(top).values().is_empty() {
+    if top.run.folders.values().is_empty() {
         return None;
     }
     config::find::all_above(name, None).into_iter().nth(1)
 }
 
 fn extended_by(settings: &Settings) -> impl Iterator<Item = &str> {
-    nested::surroundings(settings).extended.iter().map(|extended| extended.file.name.as_str())
+    settings.run.surroundings.extended.iter().map(|extended| extended.file.name.as_str())
 }
 
 /// One line for each pattern that does not do what it seems to.
 pub(crate) fn idle_patterns(top: &Settings) -> Vec<String> {
     let whole = |name: &str| path::join(&top.path_base.working_directory, name);
     let mut notes = Vec::new();
-    for file in nested::all(top).filter_map(|settings| settings.file.as_ref()) {
+    for file in top.with_nested().filter_map(|settings| settings.file.as_ref()) {
         let own = &file.name;
         for pattern in config::patterns(file) {
             let place = path::join(path::parent(own), pattern.trim_start_matches('/'));
@@ -54,7 +53,7 @@ pub(crate) fn idle_patterns(top: &Settings) -> Vec<String> {
                 ));
             }
 
-            let settings = nested::at(top, [place.as_str()]);
+            let settings = top.at([place.as_str()]);
             let Some(nearest) = settings.file.as_ref().map(|nearest| &nearest.name) else { continue };
             if nearest != own && !extended_by(settings).any(|name| whole(name) == whole(own)) {
                 notes.push(format!(

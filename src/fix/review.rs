@@ -9,7 +9,7 @@ use super::mend::Mended;
 use crate::input::{Input, step};
 use engine::report::Report;
 use engine::rules::Revision;
-use engine::settings::{self, Detail, Settings};
+use engine::settings::{Detail, Settings};
 use reading::hash::HashSet;
 use reading::source::{Files, Overlay};
 
@@ -35,7 +35,7 @@ pub(crate) struct Reviewer {
 impl Reviewer {
     /// Only the findings about the change from `unfixed` to `fixed`.
     pub(crate) fn review(&self, input: &Input, unfixed: &dyn Files, fixed: &dyn Files) -> Report {
-        let mut settings = Settings { detail: Detail::Names, ..settings::unfiltered(&input.settings) };
+        let mut settings = Settings { detail: Detail::Names, ..input.settings.unfiltered() };
         let Some(running) = &input.known.before else {
             let read = || (step::earlier(&input.texts, unfixed, &input.roots, &mut settings), settings);
             let (running, settings) = self.unfixed.get_or_init(read);

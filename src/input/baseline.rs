@@ -20,7 +20,7 @@ pub(crate) fn apply(input: &mut Input, named: Option<&str>) -> Result<(), Failur
     };
     input.invocation.has_baseline = input.known.baseline.is_some();
 
-    for folder in engine::nested::folders_mut(&mut input.settings).values_mut() {
+    for folder in input.settings.run.folders_mut().values_mut() {
         if named.is_some() {
             // It may have been written further up.
             folder.baseline = input.known.baseline.as_ref().filter(|_| folder.is_outer).cloned();
@@ -72,7 +72,7 @@ pub(crate) fn note_on_move(input: &Input, report: &Report) -> Option<String> {
     };
     let of_top = input.known.baseline.as_ref().and_then(|own| note(own, &input.settings, &input.invocation));
     of_top.or_else(|| {
-        engine::nested::folders(&input.settings).values().iter().find_map(|folder| {
+        input.settings.run.folders.values().iter().find_map(|folder| {
             let of_folder = input.invocation.with_paths(&[folder_of(&folder.settings)]);
             note(folder.baseline.as_ref()?, &folder.settings, &of_folder)
         })

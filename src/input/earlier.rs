@@ -6,7 +6,6 @@ use std::sync::Arc;
 use super::remarks::Since;
 use super::{Input, first_folder, step};
 use engine::diagnostic::Baseline;
-use engine::settings;
 use reading::by_name;
 use reading::source::{
     DiskFiles, Elsewhere, Files, GitFiles, Kind, ReadError, commit_hash, is_unchanged, native, path,
@@ -89,7 +88,7 @@ impl Input {
 
         let replaced = self.stdin.as_ref().map(|stdin| &stdin.name);
         names.retain(|name| Some(name) != replaced && is_unchanged(earlier, name));
-        *settings::unchanged_mut(&mut self.settings) = Arc::new(names.into_iter().collect());
+        self.settings.run.unchanged = Arc::new(names.into_iter().collect());
     }
 
     fn compare_with(&mut self, files: &dyn Files, roots: &[String]) {

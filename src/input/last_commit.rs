@@ -9,7 +9,6 @@ use super::{Input, first_folder};
 use engine::diagnostic::{Baseline, Code, Diagnostic, Severity};
 use engine::report::Report;
 use engine::rules::Revision;
-use engine::settings;
 use reading::source::{GitFiles, sparse};
 
 const SPARSE: &str = "this is a sparse checkout, so findings that the missing files could cause are only \
@@ -28,7 +27,7 @@ impl Input {
 
         let Some(files) = self.last_commit() else { return false };
         let Revision { model, report, .. } = self.check(None, &files, &self.settings);
-        settings::history_mut(&mut self.settings).committed = Some(Arc::new(model));
+        Arc::make_mut(&mut self.settings.run.history).committed = Some(Arc::new(model));
         if may_lack_files {
             self.known.old = self.due_to_checkout(report, &files);
             self.known.git = Some(Arc::new(files));

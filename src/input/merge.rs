@@ -13,7 +13,7 @@ impl Input {
         for revision in revisions {
             let Ok(mut files) = GitFiles::at(revision, &folder, self.only_disk()) else { continue };
             // Other files differ from this parent.
-            *engine::settings::unchanged_mut(&mut self.settings) = Default::default();
+            self.settings.run.unchanged = Default::default();
             let roots = files.follow(&self.roots);
             let parent = self
                 .texts

@@ -31,7 +31,7 @@ use engine::diagnostic::{Baseline, Diagnostic, Severity};
 use engine::nested::Owners;
 use engine::report::Report;
 use engine::rules::{Health, Revision};
-use engine::settings::{Settings, with_surveyor};
+use engine::settings::Settings;
 use outside::{Searched, surveyor_for};
 use pasted::Texts;
 use reading::hash::HashSet;
@@ -187,7 +187,9 @@ impl Input {
     ) -> Revision {
         let lint =
             |files: &dyn Files, settings: &Settings| engine::lint_since(before, files, &self.roots, settings);
-        let mut revision = self.texts.lint(files, &with_surveyor(settings, surveyor_for(self)), lint);
+        let mut settings = settings.clone();
+        settings.run.surveyor = surveyor_for(self);
+        let mut revision = self.texts.lint(files, &settings, lint);
         for findings in
             [&mut revision.report.diagnostics, &mut revision.report.unread, &mut revision.accepted]
         {

@@ -9,9 +9,8 @@ use super::{Input, outer};
 use crate::config::{self, Config, NAMES, find, notes};
 use crate::failure::Failure;
 use crate::paths;
-use engine::nested::{self, Folder};
 use engine::rules::join_names;
-use engine::settings::ClusterGroup;
+use engine::settings::{ClusterGroup, Folder};
 use reading::hash::HashSet;
 use reading::sort::Order as _;
 use reading::source::{DiskFiles, Files as _, exclude_within, path};
@@ -151,7 +150,7 @@ impl Search<'_> {
         self.input.allowed.extend(overrides::named_paths(&settings));
         exclude_within(&mut self.input.excluded, folders, excluded);
         let folder = Folder { settings, name_start, is_outer: false, baseline_file, baseline: None };
-        nested::folders_mut(&mut self.input.settings).add(folders, folder);
+        self.input.settings.run.folders_mut().add(folders, folder);
         Ok(())
     }
 }
@@ -164,7 +163,7 @@ fn real_folder(file: &str) -> Option<PathBuf> {
 fn leave_nodes_to_nearer_clusters(input: &mut Input, roots: Vec<String>) {
     let top = &mut input.settings;
     let has_clusters = |folder: &Folder| !folder.settings.clusters.is_empty();
-    if top.one_cluster && nested::folders(top).values().iter().any(has_clusters) {
+    if top.one_cluster && top.run.folders.values().iter().any(has_clusters) {
         top.one_cluster = false;
         top.clusters = vec![ClusterGroup { name: None, paths: roots }];
     }

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use engine::cluster::inputs::{Content, Parts};
-use engine::cluster::{IdSource, IdValue, Model, Node, Process};
+use engine::cluster::{Model, Node, Process};
+use engine::kafka::cluster_id::{IdSource, IdValue};
 use reading::compose::names_project;
 use reading::container::MountSource;
 use reading::hash::HashSet;

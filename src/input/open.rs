@@ -56,7 +56,7 @@ pub(crate) fn top(
             *file = path::normalise(file);
         }
     }
-    *engine::nested::folders_mut(&mut settings) = Nearest::new(&settings.path_base.working_directory);
+    *settings.run.folders_mut() = Nearest::new(&settings.path_base.working_directory);
 
     let mut allowed = roots.clone();
     allowed.extend(stdin.as_ref().map(|stdin| stdin.folder().to_owned()));

@@ -5,8 +5,7 @@ use super::Input;
 use super::overrides::{self, Overridden, Overrides};
 use crate::config::{self, Config, find};
 use crate::failure::Failure;
-use engine::nested::{self, Folder};
-use engine::settings::{ClusterGroup, SettingsFile};
+use engine::settings::{ClusterGroup, Folder, SettingsFile};
 use reading::hash::HashSet;
 use reading::source::{fs, path};
 
@@ -28,16 +27,16 @@ pub(super) fn add(input: &mut Input, overrides: &Overrides) -> Result<(), Failur
         }
         let folder =
             Folder { settings, name_start: String::new(), is_outer: true, baseline_file, baseline: None };
-        nested::folders_mut(&mut input.settings).add(&[], folder);
+        input.settings.run.folders_mut().add(&[], folder);
     }
     Ok(())
 }
 
 /// Those that the run does not have yet.
 fn names(input: &Input, overrides: &Overrides) -> Vec<String> {
-    let extended = nested::all(&input.settings).flat_map(|one| &nested::surroundings(one).extended);
+    let extended = input.settings.with_nested().flat_map(|one| &one.run.surroundings.extended);
     let mut names = Vec::from_iter(extended.map(|one| one.file.name.clone()));
-    let used = nested::all(&input.settings).filter_map(|one| one.file.as_ref());
+    let used = input.settings.with_nested().filter_map(|one| one.file.as_ref());
     let mut seen = HashSet::from_iter(used.filter_map(|file| fs::canonicalize(&file.name).ok()));
     if overrides.config.is_none() && !seen.is_empty() {
         names.extend(input.roots.iter().flat_map(|root| find::all_above(root, input.untracked.as_deref())));

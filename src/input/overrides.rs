@@ -8,9 +8,8 @@ use crate::config::releases::versions;
 use crate::failure::Failure;
 use crate::paths;
 use engine::diagnostic::Severity;
-use engine::nested::{self, Extended, Surroundings};
 use engine::path_base::PathBase;
-use engine::settings::{Detail, Renderer, Settings};
+use engine::settings::{Detail, Extended, Renderer, Settings, Surroundings};
 use reading::compose;
 use reading::source::{Excluded, fs, native, path};
 
@@ -93,7 +92,7 @@ pub(super) fn apply(config: Config, overrides: &Overrides, roots: &[String]) -> 
         excluded.add(&path_base.folder, exclude);
         extended.push(Extended { file, path_base, path_ignores, node_ignores });
     }
-    nested::set_surroundings(&mut settings, Surroundings { name_root: name_root(roots), extended });
+    settings.run.surroundings = Surroundings { name_root: name_root(roots), extended }.into();
 
     let of_projects =
         settings.compose.projects.iter_mut().flat_map(|p| p.files.iter_mut().chain(&mut p.env_files));

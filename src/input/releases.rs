@@ -8,10 +8,11 @@ use super::Input;
 use crate::config::releases;
 use engine::change::{ClusterChange, NodeChange, compare};
 use engine::cluster::{Node, Witness};
+use engine::homes;
 use engine::kafka::version::VersionSet;
 use engine::rules::Revision;
-use engine::settings::{self, Settings};
-use engine::{homes, nested};
+use engine::settings::History;
+use engine::settings::Settings;
 use reading::hash::HashMap;
 use reading::source::Files;
 
@@ -20,19 +21,19 @@ const SET_ASIDE: &str = "kafka-version does not apply to a cluster whose release
 impl Input {
     /// Prepares the settings for a comparison with the `earlier` files below `roots`.
     pub(super) fn follow_releases(&mut self, earlier: &dyn Files, roots: &[String]) {
-        if nested::all(&self.settings).all(|settings| settings.kafka_version.is_none()) {
+        if self.settings.with_nested().all(|settings| settings.kafka_version.is_none()) {
             return;
         }
         let before = self.without_setting(earlier, roots);
         let after = self.without_setting(&self.disk(), &self.roots);
 
-        let mut history = settings::history(&self.settings).clone();
+        let mut history = History::clone(&self.settings.run.history);
         let (mut doubts, mut edits) = (BTreeSet::new(), HashMap::default());
         for change in compare(before.side(), after.side()).iter().filter(|change| change.before.is_some()) {
             let is_changed = changes_release(change);
             for NodeChange { before: old, after: new } in change.nodes.iter().copied() {
                 let Some(new) = new else { continue };
-                let settings = nested::at(&self.settings, homes::of_node(&after.report.sources, new));
+                let settings = self.settings.at(homes::of_node(&after.report.sources, new));
                 if settings.kafka_version.is_none() {
                     continue;
                 }
@@ -60,11 +61,12 @@ impl Input {
         if !history.earlier_releases.is_empty() || !history.later_releases.is_empty() {
             self.notes.push(SET_ASIDE.to_owned());
         }
-        *settings::history_mut(&mut self.settings) = history;
+        self.settings.run.history = history.into();
     }
 
     fn without_setting(&self, files: &dyn Files, roots: &[String]) -> Revision {
-        let settings = Settings { is_for_plan: false, ..nested::with_release(&self.settings, None) };
+        let mut settings = self.settings.with_release(None);
+        settings.run.is_for_plan = false;
         self.texts.lint(files, &settings, |files, settings| engine::earlier(files, roots, settings))
     }
 }
@@ -112,7 +114,7 @@ fn about_own_tags(old: &Node, new: &Node, settings: &Settings) -> Option<String>
 
 /// Where only the setting names the release, a new value may be an upgrade, a downgrade or a correction.
 fn about_setting(settings: &Settings, earlier: &dyn Files) -> Option<String> {
-    let extended = nested::surroundings(settings).extended.iter().map(|extended| &extended.file);
+    let extended = settings.run.surroundings.extended.iter().map(|extended| &extended.file);
     let in_earlier = |name: &str| releases::in_file(&String::from_utf8(earlier.read(name).ok()?).ok()?);
     let (file, was) =
         settings.file.iter().chain(extended).find_map(|file| Some((file, in_earlier(&file.name)?)))?;

@@ -6,7 +6,8 @@ use crate::plan;
 use engine::cluster::stage::ReplacedValues;
 use engine::rules::Revision;
 use engine::rules::rollout::has_data_at_stake;
-use engine::settings::{self, Settings};
+use engine::rules::Revision;
+use engine::settings::Settings;
 use reading::source::Files;
 
 /// Reads the earlier revision, and prepares `settings` for [`later`].
@@ -17,14 +18,14 @@ pub(crate) fn earlier(
     settings: &mut Settings,
 ) -> Revision {
     let read = |files: &dyn Files, settings: &Settings| engine::earlier(files, roots, settings);
-    settings.is_for_plan |= !settings.states.is_empty();
+    settings.run.is_for_plan |= !settings.run.states.is_empty();
     let before = texts.lint(files, settings, read);
-    if settings.is_for_plan || !has_data_at_stake(&before) {
+    if settings.run.is_for_plan || !has_data_at_stake(&before) {
         return before;
     }
 
     // KL974 must see every cause of a restart.
-    settings.is_for_plan = true;
+    settings.run.is_for_plan = true;
     texts.lint(files, settings, read)
 }
 
@@ -40,7 +41,8 @@ pub(super) fn with_plain_starts(
     if before.model.compose.stages.replaced_values == ReplacedValues::None {
         return None;
     }
-    let mut settings = settings::with_plain_starts(&input.settings);
+    let mut settings = input.settings.clone();
+    settings.run.assumes_plain_starts = true;
     let before = earlier(&input.texts, files, roots, &mut settings);
     let after = later(&before, input, &input.disk(), &settings);
     after.needs_plain_start(Some(&before)).then_some((before, settings))
@@ -49,10 +51,13 @@ pub(super) fn with_plain_starts(
 /// Only a plan shows which nodes restart, so one is made first if KL973 or KL974 needs to know.
 pub(crate) fn later(before: &Revision, input: &Input, files: &dyn Files, settings: &Settings) -> Revision {
     let lint = |settings: &Settings| input.check(Some(before), files, settings);
-    if settings.states.is_empty() && !has_data_at_stake(before) {
+    if settings.run.states.is_empty() && !has_data_at_stake(before) {
         return lint(settings);
     }
 
-    let restarts = plan::restarts(before, &lint(&Settings { states: Vec::new(), ..settings.clone() }));
-    lint(&Settings { restarts, ..settings.clone() })
+    let mut settings = settings.clone();
+    let states = std::mem::take(&mut settings.run.states);
+    settings.run.restarts = plan::restarts(before, &lint(&settings));
+    settings.run.states = states;
+    lint(&settings)
 }

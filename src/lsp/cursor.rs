@@ -3,7 +3,8 @@
 use super::check::Check;
 use super::editor::Editor;
 use engine::cluster::Deployment;
-use engine::cluster::{Node, Setting};
+use engine::cluster::Node;
+use engine::kafka::setting::Setting;
 use reading::dotenv;
 use reading::source::render::Origin;
 use reading::source::{File, FileId, Sources, Span};

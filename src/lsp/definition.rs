@@ -3,7 +3,8 @@
 use gen_lsp_types::Location;
 
 use super::cursor::Cursor;
-use engine::cluster::{Node, Resolved, Setting};
+use engine::cluster::{Node, Resolved};
+use engine::kafka::setting::Setting;
 use engine::kafka::voter;
 use reading::source::Span;
 

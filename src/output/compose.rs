@@ -163,18 +163,18 @@ fn service(s: &Service, path_base: &PathBase, views: &Views<'_>) -> Vec<Field> {
     if !s.environment.is_empty() {
         // A mapping has no order, so the names are sorted.
         let mut all: Vec<_> = s.environment.iter().collect();
-        let name = |v: &reading::compose::Variable| {
+        let name = |v: &reading::container::Variable| {
             let is_secret = views.secrets.is_part_of_secret(v.name.as_str(), &v.name);
             if is_secret { mask::HIDDEN } else { v.name.as_str() }.to_owned()
         };
         all.order_by_key(|v| name(v));
         all.dedup_by_key(|v| name(v));
-        let value = |v: &reading::compose::Variable| match &v.value {
+        let value = |v: &reading::container::Variable| match &v.value {
             Some(text) => views.secrets.value(v.name.as_str(), text.as_str(), &text.slice().spans()).into(),
             None => Value::Null,
         };
         let map: Map<String, Value> = all.iter().map(|v| (name(v), value(v))).collect();
-        let span = |v: &&reading::compose::Variable| Some(v.value.as_ref().unwrap_or(&v.name).span());
+        let span = |v: &&reading::container::Variable| Some(v.value.as_ref().unwrap_or(&v.name).span());
         add("environment", map.into(), all.iter().map(span).collect());
     }
     if !s.ports.is_empty() {
@@ -273,7 +273,7 @@ fn port(port: &Port) -> Vec<Value> {
     targets.map(|t| entry(t.into(), published(t))).collect()
 }
 
-fn volume(mount: &reading::compose::Mount, path_base: &PathBase) -> Value {
+fn volume(mount: &reading::container::Mount, path_base: &PathBase) -> Value {
     let kind = match mount.kind {
         MountKind::Volume(Some(kind)) => kind,
         _ => "volume",

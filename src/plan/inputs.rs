@@ -8,7 +8,7 @@ use super::pair::Pair;
 use super::parts::{Changed, Comparison};
 use super::side::Side;
 use engine::cluster::inputs::{Content, DEFINITION, ENCRYPTED};
-use engine::cluster::{Origin, Setting};
+use engine::kafka::setting::{Origin, Setting};
 use engine::subject::Subject;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;

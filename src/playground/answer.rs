@@ -9,7 +9,6 @@ use crate::input::Input;
 use crate::output::html::{Page, prose, written};
 use crate::output::xml::text;
 use crate::output::{self, Format, Options, count, plain};
-use engine::nested;
 use engine::report::Report;
 
 pub(super) fn of(input: &Input, files: &[File]) -> Value {
@@ -102,8 +101,8 @@ fn unused(input: &Input, report: &Report, files: &[File]) -> String {
 
 /// Settings, baselines and ignore files count, but the report does not list them.
 fn is_for_kraftlint(name: &str, input: &Input) -> bool {
-    let settings = nested::all(&input.settings).filter_map(|one| Some(&one.file.as_ref()?.name));
-    let baselines = nested::folders(&input.settings).values().iter().flat_map(|one| &one.baseline_file);
+    let settings = input.settings.with_nested().filter_map(|one| Some(&one.file.as_ref()?.name));
+    let baselines = input.settings.run.folders.values().iter().flat_map(|one| &one.baseline_file);
     let mut own = settings.chain(baselines).chain(&input.baseline_file);
     name.ends_with(".gitignore") || name.ends_with(".ignore") || own.any(|own| own == name)
 }

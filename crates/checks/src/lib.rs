@@ -10,4 +10,4 @@ mod base;
 pub mod rules;
 mod run;
 
-pub use base::{diagnostic, former, nested, path_base, policy, report, settings};
+pub use base::{diagnostic, nested, path_base, policy, report, settings};

@@ -3,7 +3,6 @@
 
 use std::cmp::Reverse;
 
-use checks::nested;
 use checks::settings::{ClusterGroup, Release, Settings};
 use reading::compose::ProjectFiles;
 use reading::hash::HashSet;
@@ -20,7 +19,7 @@ pub(crate) struct Declared {
 impl Declared {
     pub(crate) fn by(top: &Settings) -> Declared {
         // The first cluster that names a node gets it, so the nearer file comes first.
-        let mut files = Vec::from_iter(nested::all(top));
+        let mut files = Vec::from_iter(top.with_nested());
         files.order_by_key(|settings| Reverse(settings.path_base.folder.matches('/').count()));
 
         let mut all = Declared::default();

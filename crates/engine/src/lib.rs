@@ -1,7 +1,6 @@
 //! The entry point [`lint`], which loads the files, checks the model, and tries the proposed fixes in memory.
 //!
-//! This package also re-exports the inner packages under their released paths. Programs that use kraftlint as a library should depend
-//! on the package `kraftlint` instead.
+//! The command line reaches the inner packages through this one. Other programs should depend on the package `kraftlint`.
 
 pub mod cluster;
 mod declared;
@@ -17,7 +16,7 @@ use model::stage::ReplacedValues;
 use reading::source::Files;
 use report::Report;
 use rules::{Health, Revision};
-use settings::{Settings, Survey, with_plain_starts, with_surveyor};
+use settings::{Settings, Survey};
 
 /// Checks everything below `roots` (paths as the user gave them). Returns the report, and the model for questions that the report does
 /// not answer. Never fails or panics: invalid input leads to findings.
@@ -46,13 +45,15 @@ pub fn lint_since(
             settings,
         )
     };
-    let mut settings = Settings { is_compared: before.is_some(), ..settings.clone() };
+    let mut settings = settings.clone();
+    settings.run.is_compared = before.is_some();
     let mut now = examine(&settings);
     // Every known `docker compose` command overrides some values in `.env` or defaults, but someone may still use them. So also check
     // the project with those values, and keep that result only if it has a problem of its own; otherwise it would be noise. In a
     // comparison, the caller decides this for both revisions.
     if before.is_none() && now.model.compose.stages.replaced_values == ReplacedValues::ProbablyUsed {
-        let wider = with_plain_starts(&settings);
+        let mut wider = settings.clone();
+        wider.run.assumes_plain_starts = true;
         let revision = examine(&wider);
         if revision.needs_plain_start(None) {
             (now, settings) = (revision, wider);
@@ -60,8 +61,8 @@ pub fn lint_since(
     }
 
     // The trial runs for fixes print nothing, so they need no survey of the clusters outside the checked paths.
-    let settings = &with_surveyor(&settings, None);
-    let run = fixes::ReportInput { before, files, roots, settings };
+    settings.run.surveyor = None;
+    let run = fixes::ReportInput { before, files, roots, settings: &settings };
     fixes::review(&mut now.report, &now.model, &now.health, &run);
     now
 }
@@ -73,7 +74,8 @@ pub fn survey(files: &dyn Files, roots: &[String], settings: &Settings) -> Surve
 
 /// Loads and checks the old revision of a comparison. Its fixes are not tried.
 pub fn earlier(files: &dyn Files, roots: &[String], settings: &Settings) -> Revision {
-    let settings = &Settings { is_compared: true, ..settings.clone() };
+    let settings = &mut settings.clone();
+    settings.run.is_compared = true;
     let mut then = rules::examine_since(None, cluster::load(files, roots, settings), settings);
     // A run without findings does not mark its secrets, but a comparison prints values of the old revision.
     rules::hide_passed_secrets(&then.model, &mut then.report.sources);

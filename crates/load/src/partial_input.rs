@@ -19,7 +19,7 @@ pub(crate) fn mark_deployments(reader: &Reader<'_>, model: &mut Model) {
         let Some(extent) = deployment.files.iter().find_map(|file| extent(reader, *file)) else { continue };
         deployment.fragment |= extent != Extent::Whole;
         deployment.problems.retain(|problem| match problem {
-            Problem::MissingReference { .. } => false,
+            Problem::MissingReference { .. } | Problem::WindowsPath(_) => false,
             Problem::Undeclared { .. } => extent == Extent::Whole,
             _ => true,
         });

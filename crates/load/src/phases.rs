@@ -50,7 +50,8 @@ fn add_dotenv_examples(
     if dotenv_examples.is_empty() {
         return without;
     }
-    let compose = &compose::Options { dotenv_examples, ..options.compose.clone() };
+    let compose = &mut options.compose.clone();
+    compose.run.dotenv_examples = dotenv_examples;
     let with = load_view(View::Both, files, roots, &Options { compose, ..*options });
     if with.model.compose.dotenv_examples.is_empty() {
         return without;

@@ -166,8 +166,6 @@ pub struct Switches {
     pub places_secrets: bool,
     /// A `tmpfs` has options that may give it to another user.
     pub gives_tmpfs: bool,
-    /// It has `mem_limit`, which Swarm refuses.
-    pub has_mem_limit: bool,
     /// `--rm`: it is removed when it ends.
     pub is_removed: bool,
 }

@@ -3,7 +3,7 @@
 use super::mentions::{Candidate, files_tied_to};
 use super::scope::{Extent, Scope};
 use crate::paths::{folder_of, working_directory};
-use engine::settings::{EditedFiles, Settings, Survey, picks_one_start};
+use engine::settings::{EditedFiles, Settings, Survey};
 use reading::by_name;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Files as _, Filtered, Overlay, Role, Sources, fs, native, path, role_of};
@@ -54,7 +54,7 @@ impl Area {
         others.extend(self.files_beside(scope, &targets));
         others.extend(self.links_to(&targets));
         if self.extent.tops.is_empty()
-            || others.is_empty() && !edited.has_ansible && !picks_one_start(&scope.settings)
+            || others.is_empty() && !edited.has_ansible && !scope.settings.compose.picks_one_start()
         {
             return None;
         }
@@ -138,7 +138,9 @@ impl Area {
 
 /// `settings` without the options that only fit the clusters of the run.
 fn for_all_clusters(settings: &Settings) -> Settings {
-    let mut all = Settings { one_cluster: false, states: Vec::new(), is_for_plan: false, ..settings.clone() };
+    let mut all = Settings { one_cluster: false, ..settings.clone() };
+    all.run.states.clear();
+    all.run.is_for_plan = false;
     all.compose.files.clear();
     all.compose.profiles.clear();
     all.compose.env_files.clear();

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use crate::paths::{folder_of, work_tree};
-use engine::settings::{Settings, picks_one_start};
+use engine::settings::Settings;
 use reading::hash::HashSet;
 use reading::sort::distinct;
 use reading::source::{
@@ -63,7 +63,7 @@ impl Scope {
 
     /// Whether the run sees all that is in the folder of `root`.
     fn is_whole(&self, root: &str) -> bool {
-        fs::is_dir(root) && !self.has_excludes && !picks_one_start(&self.settings)
+        fs::is_dir(root) && !self.has_excludes && !self.settings.compose.picks_one_start()
     }
 
     /// `here` is the working directory.

@@ -8,7 +8,7 @@ use crate::failure::Failure;
 use engine::report::Report;
 use engine::rules::Revision;
 use engine::rules::log::{KnownLine, faults_in};
-use engine::settings::{self, Settings};
+use engine::settings::Settings;
 use reading::sort::Order as _;
 use reading::source::{Candidate, Files, Kind, ReadError, Role, path, role_of};
 
@@ -84,7 +84,7 @@ impl Split<'_> {
     fn settings(&self, given: &Settings, are_together: bool) -> Settings {
         let mut settings = given.clone();
         for paste in &self.pastes {
-            let caveats = settings::caveats_mut(&mut settings);
+            let caveats = Arc::make_mut(&mut settings.run.caveats);
             caveats.partial_folders.push(paste.name.clone());
             for file in &paste.files {
                 let mut caveat = file.caveat.clone();

@@ -102,7 +102,7 @@ fn as_properties(node: &Node) -> Option<String> {
         text += &format!("{}={}\n", setting.key(), setting.value.known()?);
     }
     for id in &node.cluster_ids {
-        let engine::cluster::IdValue::Known(id) = &id.value else { return None };
+        let engine::kafka::cluster_id::IdValue::Known(id) = &id.value else { return None };
         text += &format!("cluster.id={}\n", id.known()?);
     }
     node.is_complete().then_some(text)

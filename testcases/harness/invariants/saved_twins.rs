@@ -4,7 +4,8 @@
 
 use std::collections::BTreeSet;
 
-use engine::cluster::{Node, Origin};
+use engine::cluster::Node;
+use engine::kafka::setting::Origin;
 use engine::report::{Report, Status};
 use libtest_mimic::Trial;
 use reading::source::MemoryFiles;

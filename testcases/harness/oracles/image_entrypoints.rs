@@ -11,7 +11,7 @@ use engine::image::{
 use engine::kafka::setting::{KafkaSettings, Origin, Setting};
 use engine::kafka::version::VersionSet;
 use libtest_mimic::Trial;
-use reading::compose::Variable;
+use reading::container::Variable;
 use reading::properties::{self, Property};
 use reading::source::{FileId, Span};
 use reading::text::{HOLE, Text};
@@ -120,7 +120,6 @@ fn start(case: &Value) -> Started {
     }
     let Recognised { image, facts } = Recognised::of(&at_anchor(text(&case["image"])), &[]);
     facts.start(Container {
-        family: image.family,
         versions: image.versions,
         anchor,
         environment: &environment,

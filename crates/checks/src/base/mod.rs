@@ -10,7 +10,6 @@ pub(crate) mod english;
 pub(crate) mod faults;
 pub(crate) mod finding;
 pub(crate) mod forecast;
-pub mod former;
 pub(crate) mod lookups;
 pub mod nested;
 pub(crate) mod outcome;

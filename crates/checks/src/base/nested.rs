@@ -1,71 +1,49 @@
 //! Which settings count where, if folders further down have a `kraftlint.toml` of their own.
-//!
-//! These are free functions, because a new method of [`Settings`] would be exported with it.
-
-use std::sync::Arc;
 
 use crate::base::diagnostic::{Diagnostic, Fingerprints, order};
-pub use crate::base::settings::{Extended, Folder, Surroundings};
-use crate::base::settings::{Settings, SettingsFile};
+use crate::base::settings::{Folder, Settings, SettingsFile};
 use knowledge::kafka::version::VersionSet;
 use model::{Model, Node, homes};
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
-use reading::source::{FileId, Nearest, Sources, path};
+use reading::source::{FileId, Sources, path};
 
-/// The folders with settings of their own.
-pub fn folders(top: &Settings) -> &Nearest<Folder> {
-    &top.selection.nested
-}
-
-/// The same, to change them.
-pub fn folders_mut(top: &mut Settings) -> &mut Nearest<Folder> {
-    Arc::make_mut(&mut top.selection.nested)
-}
-
-/// The settings of the top, then those of each folder.
-pub fn all(top: &Settings) -> impl Iterator<Item = &Settings> {
-    [top].into_iter().chain(folders(top).values().iter().map(|folder| &folder.settings))
-}
-
-/// `top` with this `kafka-version` in all folders.
-pub fn with_release(top: &Settings, release: Option<VersionSet>) -> Settings {
-    let mut settings = Settings { kafka_version: release, ..top.clone() };
-    for folder in folders_mut(&mut settings).values_mut() {
-        folder.settings.kafka_version = release;
-    }
-    settings
-}
-
-/// See [`Surroundings`].
-pub fn surroundings(settings: &Settings) -> &Surroundings {
-    &settings.selection.surroundings
-}
-
-/// Replaces them.
-pub fn set_surroundings(settings: &mut Settings, surroundings: Surroundings) {
-    settings.selection.surroundings = Arc::new(surroundings);
-}
-
-/// The settings files that have entries for no rule, each once.
-pub(crate) fn with_unknown_rules(top: &Settings) -> Vec<&SettingsFile> {
-    let mut files = Vec::new();
-    for settings in all(top) {
-        files.extend(&settings.file);
-        files.extend(surroundings(settings).extended.iter().map(|extended| &extended.file));
+#[doc(hidden)]
+impl Settings {
+    /// These settings, then those of each folder that has its own.
+    pub fn with_nested(&self) -> impl Iterator<Item = &Settings> {
+        [self].into_iter().chain(self.run.folders.values().iter().map(|folder| &folder.settings))
     }
 
-    let mut seen = HashSet::default();
-    files.retain(|file: &&SettingsFile| {
-        !file.unknown_rules.is_empty()
-            && seen.insert(path::join(&top.path_base.working_directory, &file.name))
-    });
-    files
-}
+    /// The settings for something with these [`homes`].
+    pub fn at<'p>(&self, places: impl IntoIterator<Item = &'p str>) -> &Settings {
+        self.run.folders.among(places).map_or(self, |folder| &folder.settings)
+    }
 
-/// The settings for something with these [`homes`].
-pub fn at<'s, 'p>(top: &'s Settings, places: impl IntoIterator<Item = &'p str>) -> &'s Settings {
-    folders(top).among(places).map_or(top, |folder| &folder.settings)
+    /// These settings with this `kafka-version` in all folders.
+    pub fn with_release(&self, release: Option<VersionSet>) -> Settings {
+        let mut settings = Settings { kafka_version: release, ..self.clone() };
+        for folder in settings.run.folders_mut().values_mut() {
+            folder.settings.kafka_version = release;
+        }
+        settings
+    }
+
+    /// The settings files that have entries for no rule, each once.
+    pub(crate) fn files_with_unknown_rules(&self) -> Vec<&SettingsFile> {
+        let mut files = Vec::new();
+        for settings in self.with_nested() {
+            files.extend(&settings.file);
+            files.extend(settings.run.surroundings.extended.iter().map(|extended| &extended.file));
+        }
+
+        let mut seen = HashSet::default();
+        files.retain(|file: &&SettingsFile| {
+            !file.unknown_rules.is_empty()
+                && seen.insert(path::join(&self.path_base.working_directory, &file.name))
+        });
+        files
+    }
 }
 
 /// The folder of a finding in `file`. If a file above a folder only harms the nodes of that folder, the finding is theirs.
@@ -75,13 +53,13 @@ pub(crate) fn of_finding<'s, 'n>(
     file: FileId,
     mut nodes: impl Iterator<Item = &'n Node>,
 ) -> Option<&'s Folder> {
-    let folders = folders(top);
+    let folders = &top.run.folders;
     if folders.values().is_empty() {
         return None;
     }
 
     let places = homes::of_file(sources, file);
-    let of_node = |node| at(top, homes::of_node(sources, node));
+    let of_node = |node| top.at(homes::of_node(sources, node));
     let Some(first) = nodes.next() else { return folders.among(places) };
     let of_first = of_node(first);
     if nodes.any(|other| !std::ptr::eq(of_node(other), of_first)) {
@@ -111,7 +89,7 @@ impl<'r> Owners<'r> {
     /// For the findings about `model` that point into `sources`.
     pub fn new(top: &'r Settings, model: &'r Model, sources: &'r Sources) -> Owners<'r> {
         let mut nodes = HashMap::default();
-        if !folders(top).values().is_empty() {
+        if !top.run.folders.values().is_empty() {
             nodes.extend(model.nodes.iter().map(|node| (node.name.as_str(), node)));
         }
         Owners { top, sources, nodes }
@@ -131,7 +109,7 @@ impl<'r> Owners<'r> {
     /// to its folder, while the fingerprints of a run are relative to its top, so that two folders never have the same one.
     pub fn in_baselines(&self, findings: &[Diagnostic]) -> Vec<u64> {
         let mut by_folder: HashMap<&str, Vec<_>> = HashMap::default();
-        for folder in folders(self.top).values() {
+        for folder in self.top.run.folders.values() {
             let Some(baseline) = &folder.baseline else { continue };
             let base = &folder.settings.path_base;
             by_folder.entry(&base.folder).or_default().push((baseline, base, Fingerprints::default()));

@@ -17,7 +17,7 @@ pub use model::ClusterGroup;
 use model::caveats::Caveats;
 use reading::compose;
 pub use reading::source::render::{Call, Job, Release, Renderer};
-use reading::source::{Glob, Nearest, Unchanged};
+use reading::source::{Glob, Nearest, StateFolder, Unchanged};
 
 /// Everything that changes which findings are made or reported.
 #[derive(Debug, Clone, Default)]
@@ -64,22 +64,11 @@ pub struct Settings {
     pub file: Option<SettingsFile>,
     /// The folder that paths are relative to.
     pub path_base: PathBase,
-    /// The former name of `path_base`; only for `kraftlint::lint`.
-    pub home: PathBase,
-    /// The former way to set `detail`; only for `kraftlint::lint`.
-    pub node_settings: NodeSettings,
-    /// Two revisions are compared. The engine sets this.
+    /// `--no-ignore-comments`: no comment hides a finding, and no list accepts a deletion.
+    pub disregards_comments: bool,
+    /// What kraftlint works out for one run. Other programs leave it as it is.
     #[doc(hidden)]
-    pub is_compared: bool,
-    /// The model also gets all that reaches a node and that no rule reads, for `kraftlint changes`.
-    #[doc(hidden)]
-    pub is_for_plan: bool,
-    /// `--state`: the saved output of Kafka's tools.
-    #[doc(hidden)]
-    pub states: Vec<reading::source::StateFolder>,
-    /// The names of the nodes that the change restarts. Only known if a rule needs them.
-    #[doc(hidden)]
-    pub restarts: std::collections::BTreeSet<String>,
+    pub run: RunState,
 }
 
 impl Settings {
@@ -95,7 +84,7 @@ impl Settings {
             let is_about = |p: &Pattern| p.names(&policy.name) || p.codes.contains(&Code::KL904);
             policy.is_enabled = choice.decides(is_about).unwrap_or(policy.is_enabled);
         }
-        for folder in Arc::make_mut(&mut self.selection.nested).values_mut() {
+        for folder in self.run.folders_mut().values_mut() {
             folder.settings.choose(choice);
         }
     }
@@ -109,21 +98,103 @@ impl Settings {
     pub fn wants(&self, code: Code) -> bool {
         !self.selection.left_out.contains(&code)
     }
+
+    /// These settings without anything that hides a finding of kraftlint's own rules or changes its severity, in any folder.
+    pub fn unfiltered(&self) -> Settings {
+        let mut all = self.clone();
+        all.selection.left_out.clear();
+        all.run.surroundings = Arc::default();
+        all.severity.clear();
+        all.path_ignores.clear();
+        all.node_ignores.clear();
+
+        for folder in all.run.folders_mut().values_mut() {
+            folder.settings = folder.settings.unfiltered();
+        }
+        all
+    }
 }
 
-/// `settings` without anything that hides a finding of our own rules or changes its severity, in any folder.
-pub fn unfiltered(settings: &Settings) -> Settings {
-    let mut all = settings.clone();
-    all.selection.left_out.clear();
-    all.selection.surroundings = Arc::default();
-    all.severity.clear();
-    all.path_ignores.clear();
-    all.node_ignores.clear();
+/// What the command line and the engine work out for one run, beside what the user has set.
+#[derive(Debug, Clone, Default)]
+pub struct RunState {
+    /// The other folders that have a settings file of their own.
+    pub folders: Arc<Nearest<Folder>>,
+    /// What it takes to apply the patterns of the settings file.
+    pub surroundings: Arc<Surroundings>,
+    /// The saved output of Kafka's tools, one folder for each `--state`.
+    pub states: Vec<StateFolder>,
+    /// What is known about the files that are not on a disk, such as a pasted text.
+    pub caveats: Arc<Caveats>,
+    /// Finds the clusters outside the checked paths, so that an edit can avoid their lines.
+    pub surveyor: Option<Arc<dyn Surveyor>>,
+    /// Whether a project also gets a stage with the values that each of its known starts replaces.
+    pub assumes_plain_starts: bool,
+    /// Whether two revisions are compared.
+    pub is_compared: bool,
+    /// Whether the model also gets all that reaches a node and that no rule reads, as `kraftlint changes` needs.
+    pub is_for_plan: bool,
+    /// The source files that git knows to be the same in both revisions.
+    pub unchanged: Arc<Unchanged>,
+    /// What is known from another revision.
+    pub history: Arc<History>,
+    /// The names of the nodes that the change restarts. Only known if a rule needs them.
+    pub restarts: BTreeSet<String>,
+}
 
-    for folder in Arc::make_mut(&mut all.selection.nested).values_mut() {
-        folder.settings = unfiltered(&folder.settings);
+impl RunState {
+    /// [`RunState::folders`], to change them.
+    pub fn folders_mut(&mut self) -> &mut Nearest<Folder> {
+        Arc::make_mut(&mut self.folders)
     }
-    all
+}
+
+/// What the caller has learnt from another revision before the run.
+#[derive(Debug, Clone, Default)]
+pub struct History {
+    /// The [homes](model::homes) in the earlier revision for which the release in the files counts, and not `kafka-version`.
+    pub earlier_releases: BTreeSet<String>,
+    /// The same for the later revision.
+    pub later_releases: BTreeSet<String>,
+    /// What the last commit defines, in a run that does not compare with it.
+    pub committed: Option<Arc<model::Model>>,
+}
+
+/// What it takes to apply the patterns of a settings file, beside the [`Settings`].
+#[derive(Debug, Default)]
+pub struct Surroundings {
+    /// The absolute folder from which the names of nodes start in this run.
+    pub name_root: Option<String>,
+    /// The files that it extends, the nearest first.
+    pub extended: Vec<Extended>,
+}
+
+/// The patterns of a settings file that another one extends.
+#[derive(Debug)]
+pub struct Extended {
+    /// That file.
+    pub file: SettingsFile,
+    /// What its patterns are relative to.
+    pub path_base: PathBase,
+    /// Its `[per-path-ignores]`.
+    pub path_ignores: Vec<Ignore>,
+    /// Its `[per-node-ignores]`.
+    pub node_ignores: Vec<Ignore>,
+}
+
+/// Another folder with a settings file of its own.
+#[derive(Debug, Clone)]
+pub struct Folder {
+    /// Those that it has when it is checked by itself. What no settings file can set is only read from those of the top.
+    pub settings: Settings,
+    /// What the names of its nodes begin with in this run.
+    pub name_start: String,
+    /// Its file is not the nearest for anything in this run, so only its baseline, clusters, projects and releases count.
+    pub is_outer: bool,
+    /// The baseline that its settings name.
+    pub baseline_file: Option<String>,
+    /// Its contents, if the run leaves out known findings.
+    pub baseline: Option<Baseline>,
 }
 
 /// Rules as the user names them: a code, a name, or a prefix of codes (`KL1`).
@@ -197,135 +268,6 @@ impl Choice {
 #[derive(Debug, Clone, Default)]
 pub struct Selection {
     left_out: BTreeSet<Code>,
-    /// The folders that make their own choice. They are kept here because [`Settings`] is released, and cannot gain a private field.
-    pub(crate) nested: Arc<Nearest<Folder>>,
-    /// Kept here for the same reason.
-    pub(crate) surroundings: Arc<Surroundings>,
-    caveats: Arc<Caveats>,
-    unchanged: Arc<Unchanged>,
-    history: Arc<History>,
-    assumes_plain_starts: bool,
-    disregards_comments: bool,
-    surveyor: Option<Arc<dyn Surveyor>>,
-}
-
-/// What the caller has learnt from another revision before the run.
-#[derive(Debug, Clone, Default)]
-pub struct History {
-    /// The [homes](model::homes) in the earlier revision for which the release in the files counts, and not `kafka-version`.
-    pub earlier_releases: BTreeSet<String>,
-    /// The same for the later revision.
-    pub later_releases: BTreeSet<String>,
-    /// What the last commit defines, in a run that does not compare with it.
-    pub committed: Option<Arc<model::Model>>,
-}
-
-/// See [`History`].
-pub fn history(settings: &Settings) -> &History {
-    &settings.selection.history
-}
-
-/// The same, to change it.
-pub fn history_mut(settings: &mut Settings) -> &mut History {
-    Arc::make_mut(&mut settings.selection.history)
-}
-
-/// Whether the options leave out other ways to start the compose files.
-pub fn picks_one_start(settings: &Settings) -> bool {
-    let compose = &settings.compose;
-    !compose.files.is_empty() || !compose.profiles.is_empty() || !compose.env_files.is_empty()
-}
-
-pub(crate) fn surveyor(settings: &Settings) -> Option<&dyn Surveyor> {
-    settings.selection.surveyor.as_deref()
-}
-
-/// `settings` for a run that asks this [`Surveyor`] for other clusters, or none.
-pub fn with_surveyor(settings: &Settings, surveyor: Option<Arc<dyn Surveyor>>) -> Settings {
-    let mut settings = settings.clone();
-    settings.selection.surveyor = surveyor;
-    settings
-}
-
-/// The source files that git knows to be the same in both revisions of this run.
-pub fn unchanged(settings: &Settings) -> &Unchanged {
-    &settings.selection.unchanged
-}
-
-/// The same, to replace it.
-pub fn unchanged_mut(settings: &mut Settings) -> &mut Arc<Unchanged> {
-    &mut settings.selection.unchanged
-}
-
-/// Whether a project also gets a stage with the values that each of its known starts replaces.
-pub fn assumes_plain_starts(settings: &Settings) -> bool {
-    settings.selection.assumes_plain_starts
-}
-
-/// The `settings` for a run that does.
-pub fn with_plain_starts(settings: &Settings) -> Settings {
-    let mut settings = settings.clone();
-    settings.selection.assumes_plain_starts = true;
-    settings
-}
-
-impl Settings {
-    /// `--no-ignore-comments`: no comment hides a finding, and no list accepts a deletion.
-    pub fn disregard_comments(&mut self) {
-        self.selection.disregards_comments = true;
-    }
-
-    /// Whether [`Settings::disregard_comments`] was called.
-    pub fn disregards_comments(&self) -> bool {
-        self.selection.disregards_comments
-    }
-}
-
-/// What is known about the files of this run that are not on a disk.
-pub fn caveats(settings: &Settings) -> &Caveats {
-    &settings.selection.caveats
-}
-
-/// The same, to change it.
-pub fn caveats_mut(settings: &mut Settings) -> &mut Caveats {
-    Arc::make_mut(&mut settings.selection.caveats)
-}
-
-/// What it takes to apply the patterns of a settings file, beside the [`Settings`].
-#[derive(Debug, Default)]
-pub struct Surroundings {
-    /// The absolute folder from which the names of nodes start in this run.
-    pub name_root: Option<String>,
-    /// The files that it extends, the nearest first.
-    pub extended: Vec<Extended>,
-}
-
-/// The patterns of a settings file that another one extends.
-#[derive(Debug)]
-pub struct Extended {
-    /// That file.
-    pub file: SettingsFile,
-    /// What its patterns are relative to.
-    pub path_base: PathBase,
-    /// Its `[per-path-ignores]`.
-    pub path_ignores: Vec<Ignore>,
-    /// Its `[per-node-ignores]`.
-    pub node_ignores: Vec<Ignore>,
-}
-
-/// Another folder with a settings file of its own.
-#[derive(Debug, Clone)]
-pub struct Folder {
-    /// Those that it has when it is checked by itself. What no settings file can set is only read from those of the top.
-    pub settings: Settings,
-    /// What the names of its nodes begin with in this run.
-    pub name_start: String,
-    /// Its file is not the nearest for anything in this run, so only its baseline, clusters, projects and releases count.
-    pub is_outer: bool,
-    /// The baseline that its settings name.
-    pub baseline_file: Option<String>,
-    /// Its contents, if the run leaves out known findings.
-    pub baseline: Option<Baseline>,
 }
 
 impl Selection {
@@ -348,6 +290,13 @@ pub struct Ignore {
     pub glob: Glob,
     /// The rules.
     pub rules: Vec<Pattern>,
+}
+
+impl Ignore {
+    /// True if `finding` is ignored for the file or node called `name`.
+    pub fn covers(&self, finding: &Diagnostic, name: &str) -> bool {
+        self.rules.iter().any(|rules| rules.covers(finding)) && self.glob.matches(name)
+    }
 }
 
 /// The settings file, so that findings can point into it.
@@ -373,18 +322,6 @@ pub enum Detail {
     Settings,
     /// Kafka's defaults.
     Defaults,
-}
-
-/// Which settings of the nodes a report has; see [`Detail`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum NodeSettings {
-    /// As many as `detail` says.
-    #[default]
-    None,
-    /// Those that are set.
-    Set,
-    /// Kafka's defaults, too.
-    All,
 }
 
 #[cfg(test)]

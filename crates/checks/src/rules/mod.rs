@@ -25,8 +25,7 @@ pub(crate) mod syntax;
 pub use crate::base::context::health::Health;
 pub use crate::base::context::revision::Revision;
 pub use crate::base::english::join_names;
-pub use crate::base::former::refusal;
-pub use crate::run::examine::{check, examine, examine_since, survey};
+pub use crate::run::examine::{examine, examine_since, survey};
 pub use crate::run::log;
 pub use crate::run::passed_secrets::{hide_passed_secrets, hide_secret_variables, hide_secrets_of};
 

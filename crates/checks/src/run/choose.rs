@@ -14,8 +14,8 @@ use crate::base::context::Context;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{self, Code, Diagnostic, Severity};
 use crate::base::finding::{Finding, Sink};
-use crate::base::nested::{self, Owners};
-use crate::base::settings::{Settings, surveyor};
+use crate::base::nested::Owners;
+use crate::base::settings::Settings;
 use crate::base::survey::{EditedFiles, Outside};
 use model::Loaded;
 
@@ -35,7 +35,7 @@ pub(super) fn choose(
     settings: &Settings,
 ) -> Chosen {
     let mut about_ignoring = Sink::new();
-    for file in nested::with_unknown_rules(settings) {
+    for file in settings.files_with_unknown_rules() {
         let id = loaded.sources.add(&file.name, file.text.as_str());
         suppression::unknown_in_settings(id, file, &mut about_ignoring);
     }
@@ -48,7 +48,7 @@ pub(super) fn choose(
     let mut switched_off = BTreeSet::from_iter(serious.map(|finding| finding.code));
 
     let mut suppressions = comments(before, loaded, &cx);
-    let with_lists = before.filter(|_| !settings.disregards_comments());
+    let with_lists = before.filter(|_| !settings.disregards_comments);
     let new_lines = with_lists.map(|before| NewLines::since(before, cx.model)).unwrap_or_default();
 
     for gap in found.iter_mut().filter(|finding| finding.fails_strict() && cx.settings_for(finding).strict) {
@@ -104,7 +104,7 @@ pub(super) fn choose(
 
 /// Asks for the other users of the files, if the user gets to see an edit. That takes time.
 fn look_outside(cx: &Context<'_>, found: &[Finding], is_any_shown: impl Fn(&[&Finding]) -> bool) -> Outside {
-    let Some(surveyor) = surveyor(cx.settings) else { return Outside::default() };
+    let Some(surveyor) = cx.settings.run.surveyor.as_deref() else { return Outside::default() };
     let is_followed = |finding: &&Finding| match finding.current_severity() {
         // The settings may make a warning of a hint.
         Severity::Info if cx.settings_for(finding).severity.is_empty() => {
@@ -137,7 +137,7 @@ fn is_any_shown(
 }
 
 fn comments(before: Option<&Revision>, loaded: &Loaded, cx: &Context<'_>) -> Suppressions {
-    if cx.settings.disregards_comments() {
+    if cx.settings.disregards_comments {
         return Suppressions::default();
     }
     let needs_reason = |file| cx.settings_in(file).require_reason;

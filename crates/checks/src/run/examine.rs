@@ -19,10 +19,10 @@ use super::{
 use crate::base::context::Context;
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
-use crate::base::diagnostic::{self, Code};
+use crate::base::diagnostic::Code;
 use crate::base::finding::{Finding, Sink};
 use crate::base::report::{self, Report, Suppressed};
-use crate::base::settings::{Detail, Settings, history};
+use crate::base::settings::{Detail, Settings};
 use crate::base::survey::Survey;
 use crate::rules::changes;
 use crate::rules::keys::mixed_versions;
@@ -30,19 +30,7 @@ use crate::rules::platform::kubernetes::changes::leave_to_strimzi;
 use model::mention::marking;
 use model::{ClusterRef, Loaded, Model, Table};
 
-/// Runs every rule on what was loaded. Gives the report, and the model behind it. No fix is safe here: only `lint` has the files
-/// to try them on.
-pub fn check(loaded: Loaded, settings: &Settings) -> (Report, Model) {
-    let (mut report, model, _) = examine(loaded, settings);
-    report
-        .diagnostics
-        .iter_mut()
-        .flat_map(|d| &mut d.fixes)
-        .for_each(|fix| fix.safety = diagnostic::Safety::Unsafe);
-    (report, model)
-}
-
-/// The same with the fixes as the rules propose them.
+/// Runs every rule on what was loaded. The fixes are as the rules propose them: only `lint` has the files to try them on.
 pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
     let Revision { report, model, health, .. } = examine_since(None, loaded, settings);
     (report, model, health)
@@ -102,7 +90,7 @@ impl<'r> Run<'r> {
         let Searched { mut found, judgements, wirings } = search::search(&CHECKS, &loaded, settings);
         assumed_images::add_refusals(&mut found, &mut loaded, settings);
         let clusters = clusters::clusters(&loaded, &found, settings.detail);
-        let is_compared = before.is_some() || !settings.states.is_empty();
+        let is_compared = before.is_some() || !settings.run.states.is_empty();
         if !found.is_empty() || is_compared || settings.detail >= Detail::Settings {
             hide_passed_secrets(&loaded.model, &mut loaded.sources);
         }
@@ -112,7 +100,9 @@ impl<'r> Run<'r> {
     /// Decides how certain each finding is, and whether it only follows from another one.
     fn assess(&mut self) -> Assessed {
         let Run { before, settings, loaded, found, .. } = self;
-        if let Some(earlier) = before.map(|before| &before.model).or(history(settings).committed.as_deref()) {
+        if let Some(earlier) =
+            before.map(|before| &before.model).or(settings.run.history.committed.as_deref())
+        {
             mixed_versions::allow_upgrades(found, earlier, loaded);
         }
 
@@ -185,7 +175,7 @@ impl<'r> Run<'r> {
     fn report(mut self, mut health: Health) -> Revision {
         let cx = Context::new(&self.loaded, self.settings);
         health.faults_of_plain_starts = weigh::plain_starts::keep_own_faults(&mut self.found, &cx);
-        if self.settings.is_compared {
+        if self.settings.run.is_compared {
             health.problems = worsened::problems(&self.found, &cx);
         }
         if let Some(before) = self.before {

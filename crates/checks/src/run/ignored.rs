@@ -5,9 +5,8 @@ use std::borrow::Cow;
 use crate::base::context::Context;
 use crate::base::diagnostic::Diagnostic;
 use crate::base::diagnostic::deletion::real_name;
-use crate::base::nested::{self, Folder};
 use crate::base::path_base::PathBase;
-use crate::base::settings::Ignore;
+use crate::base::settings::{Folder, Ignore};
 use model::stage::BASE_ALONE;
 use reading::source::path;
 
@@ -25,7 +24,7 @@ pub(super) fn by_settings(finding: &Diagnostic, cx: &Context<'_>, folder: Option
         of_paths.iter().any(|ignore| covers_file(ignore, base, finding, cx))
             || of_nodes.iter().any(|ignore| covers_node(ignore, base, finding, cx))
     };
-    let mut extended = nested::surroundings(settings).extended.iter();
+    let mut extended = settings.run.surroundings.extended.iter();
     covers(&settings.path_base, &settings.path_ignores, &settings.node_ignores)
         || extended.any(|file| covers(&file.path_base, &file.path_ignores, &file.node_ignores))
 }
@@ -37,7 +36,7 @@ fn covers_file(ignore: &Ignore, base: &PathBase, finding: &Diagnostic, cx: &Cont
 
 /// By the name that a node has from the folder of the settings, which is the same for any PATH.
 fn covers_node(ignore: &Ignore, base: &PathBase, finding: &Diagnostic, cx: &Context<'_>) -> bool {
-    let Some(root) = &nested::surroundings(cx.settings).name_root else { return false };
+    let Some(root) = &cx.settings.run.surroundings.name_root else { return false };
     nodes(finding).iter().any(|name| ignore.covers(finding, &base.path(&path::join(root, name))))
 }
 

@@ -29,7 +29,7 @@ pub(crate) fn search_states(
     clusters: &Clusters,
 ) -> Sink {
     let mut found = Sink::new();
-    let is_earlier = cx.settings.is_compared && before.is_none();
+    let is_earlier = cx.settings.run.is_compared && before.is_none();
     if cx.model.states.is_empty() || is_earlier {
         return found;
     }

@@ -4,7 +4,6 @@
 
 use super::directives::{Suppression, Suppressions};
 use crate::base::diagnostic::code::Code;
-use crate::base::nested;
 use crate::base::prelude::*;
 use crate::base::settings::SettingsFile;
 use reading::source::{File, Sources};
@@ -65,7 +64,7 @@ pub(crate) fn check(suppressions: &Suppressions, cx: &Context<'_>, out: &mut Sin
         for (i, named) in suppression.rules.iter().enumerate() {
             let name = sources.text(named.span).into_owned();
             // A file at the top may be shared by folders that have rules of their own.
-            if named.rules.codes().is_empty() && !nested::all(settings).any(|one| one.has_policy(&name)) {
+            if named.rules.codes().is_empty() && !settings.with_nested().any(|one| one.has_policy(&name)) {
                 let near = if searches > 0 { Code::nearest(&name) } else { None };
                 searches = searches.saturating_sub(1);
                 add(unknown(&name, named.span, near));

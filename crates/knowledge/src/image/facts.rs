@@ -14,7 +14,7 @@ use crate::kafka::version::{Named, VersionSet};
 #[derive(Debug)]
 pub struct Facts {
     // Names and tags
-    /// What the library reports: the family whose scripts the image runs, or else `Unknown`. Rules about that family's
+    /// The family whose scripts the image runs, or else `Unknown`. Rules about that family's
     /// own scripts apply to the image.
     pub family: Family,
     /// The name in JSON and in `kraftlint show`. Each image of Kafka has its own.

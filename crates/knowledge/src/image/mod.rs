@@ -14,7 +14,6 @@ pub mod dockerfile;
 mod environment;
 mod facts;
 mod file_only;
-pub mod former;
 mod java;
 mod recognise;
 pub mod reference;
@@ -29,13 +28,11 @@ mod unknown;
 pub mod variable;
 mod wurstmeister;
 
-#[doc(hidden)]
 pub use apache::CLUSTER_ID as APACHE_CLUSTER_ID;
 pub use apache::sample_file;
 pub use bitnami::{Purpose, login_module};
 pub use environment::Environment;
 pub use facts::{Facts, WrittenFolders};
-pub use former::start;
 pub use java::Java;
 pub use recognise::{Image, Recognised, identify, recognise};
 pub use start::{ConfigFile, Container, MissingId, Started};
@@ -57,8 +54,7 @@ pub const IMAGES: &[&Facts] = &[
     &file_only::KAFKA,
 ];
 
-// This type is released, so it cannot grow. A new image only gets a row in `IMAGES`.
-/// The entrypoint that a container runs.
+/// The entrypoint that a container runs. A new image needs no family: a row in [`IMAGES`] is enough.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Family {
     /// `apache/kafka`.
@@ -87,6 +83,27 @@ pub enum Family {
     Tool,
     /// None of these; the style of the variables may help.
     Unknown,
+}
+
+impl Family {
+    /// The families that `[images]` in `kraftlint.toml` can name.
+    pub const NAMED: [Family; 10] = [
+        Family::Apache,
+        Family::ApacheNative,
+        Family::Confluent,
+        Family::ConfluentServer,
+        Family::ConfluentLocal,
+        Family::Bitnami,
+        Family::Wurstmeister,
+        Family::Debezium,
+        Family::Ubuntu,
+        Family::FileOnly,
+    ];
+
+    /// The name in `[images]` and in JSON; `None` if this is no family of Kafka images.
+    pub fn name(self) -> Option<&'static str> {
+        of_family(self).name()
+    }
 }
 
 /// The facts about the image that `family` is named after. Other images of that family have their own.

@@ -1,6 +1,5 @@
 //! What an image's own entrypoint makes of a container, and the steps from which each image builds its part of it.
 
-use super::Family;
 use super::environment::{Environment, Set};
 use crate::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use crate::kafka::placeholder;
@@ -14,8 +13,6 @@ use reading::text::Text;
 /// A container that runs the entrypoint of its image.
 #[derive(Debug)]
 pub struct Container<'c> {
-    /// The image's family.
-    pub family: Family,
     /// The Kafka releases that the image may contain.
     pub versions: VersionSet,
     /// The place of values that are in no file.

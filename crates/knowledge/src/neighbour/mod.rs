@@ -39,7 +39,6 @@ mod rest_proxy;
 mod schema_registry;
 mod spring;
 mod telegraf;
-#[doc(hidden)]
 pub mod topic_keys;
 pub mod variables;
 mod vector;
@@ -484,7 +483,6 @@ pub fn of_keys(keys: &[&str]) -> Option<&'static Program> {
 }
 
 /// May this key at the top of a YAML file show that the file is for a framework?
-#[doc(hidden)]
 pub fn may_be_for_framework(top: &str) -> bool {
     let frameworks = PROGRAMS.into_iter().filter(|program| program.parser == Parser::Framework);
     frameworks.flat_map(|program| program.marks).any(|mark| mark.starts_with(top) || top.starts_with(mark))

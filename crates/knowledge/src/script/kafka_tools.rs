@@ -46,7 +46,6 @@ pub struct Format {
     /// It runs at each start of the script, and if it fails, nothing after it does.
     pub is_final: bool,
     /// It may not run, or the script goes on if it fails.
-    #[doc(hidden)]
     pub is_optional: bool,
     /// It runs several times, each time with a new random cluster id.
     pub draws_again: bool,
@@ -62,7 +61,6 @@ pub struct Format {
 
 impl Format {
     /// Does it name the first voters of a dynamic quorum?
-    #[doc(hidden)]
     pub fn makes_voters(&self) -> bool {
         self.standalone.is_some() || self.initial_controllers.is_some()
     }

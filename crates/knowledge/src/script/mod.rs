@@ -63,7 +63,7 @@ pub use kafka_tools::{
 pub use keytool::Certificate;
 pub(crate) use paths::has_extension;
 pub use paths::{fits, may_be_same, may_hold_settings};
-pub use possible_edits::{PossibleEdits, PossibleEdits as Doubt};
+pub use possible_edits::PossibleEdits;
 pub use programs::{installs, is_kafka_tool, is_utility, only_waits, unread_wrapper};
 pub use prose::{effective_code, without_preamble, without_prose};
 pub use requests::{Envelope, Request};
@@ -275,10 +275,8 @@ pub struct Script {
     /// The names of its functions.
     pub functions: HashSet<String>,
     /// The places of the text that it only shows to a person.
-    #[doc(hidden)]
     pub messages: Vec<Span>,
     /// The words that belong to no command: those of arrays, and those after `for` and `case`.
-    #[doc(hidden)]
     pub items: Vec<Text>,
 }
 

@@ -7,7 +7,6 @@ use reading::text::Text;
 use std::borrow::Cow;
 use std::ptr;
 
-#[doc(hidden)]
 impl Command {
     /// Its words, without a message and without the commands that it starts, which are listed on their own.
     pub fn own_words(&self) -> impl Iterator<Item = &Text> + Clone {
@@ -16,7 +15,6 @@ impl Command {
     }
 
     /// Everything that it works with: its own words, variables, files and here-documents.
-    #[doc(hidden)]
     pub fn operands(&self) -> impl Iterator<Item = &Text> + Clone {
         let assigned = self.assignments.iter().flat_map(|(name, value)| [name, value]);
         let read = if self.is_message { &[][..] } else { &self.reads };
@@ -39,7 +37,6 @@ impl Command {
     }
 }
 
-#[doc(hidden)]
 impl Script {
     /// Does one of its commands only show text to a person?
     pub fn has_messages(&self) -> bool {

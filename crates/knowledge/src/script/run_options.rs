@@ -41,7 +41,6 @@ pub struct DockerRun {
     /// `--rm` and `--group-add`.
     pub switches: Switches,
     /// The options that rules do not read, or only in part.
-    #[doc(hidden)]
     pub other_options: Vec<OtherOption>,
     /// The words after the image.
     pub command: Vec<Text>,

@@ -26,7 +26,7 @@ use model::stage::Stages;
 use model::{DeploymentRef, Document, Instance, Phase};
 pub(crate) use process::Containers;
 use process::Stage;
-use reading::compose::{Problem, WindowsPath};
+use reading::compose::Problem;
 use reading::container::only_hides_variables;
 
 /// Adds what the containers run, in the deployments from number `first` on.
@@ -131,7 +131,7 @@ fn inline_files(nodes: &[Node]) -> impl Iterator<Item = Document> {
 /// A problem because of which a service may have more than what was read.
 fn hides_something(problem: &Problem) -> bool {
     match problem {
-        Problem::MissingReference { what, .. } => *what != "env_file" && WindowsPath::of(problem).is_none(),
+        Problem::MissingReference { what, .. } => *what != "env_file",
         Problem::Syntax { .. }
         | Problem::NotUtf8 { .. }
         | Problem::DuplicateKey { .. }

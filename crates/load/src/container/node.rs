@@ -267,7 +267,6 @@ fn by_entrypoint(
         })
         .map(|mount| gap(mount.target.span(), "this mount may replace the sample file that it starts from"));
     let started = facts.start(image::Container {
-        family: facts.family,
         versions: node.versions,
         anchor: node.anchor,
         environment,

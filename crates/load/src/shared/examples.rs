@@ -27,7 +27,7 @@ pub(crate) fn example_of(files: &dyn Files, file: &str) -> Option<String> {
 /// How a file is used, if it is the example that stands in for a missing `.env`.
 pub(crate) fn as_dotenv_example<'r>(reader: &'r Reader<'_>, file: FileId) -> Option<&'r DotenvExample> {
     let name = reader.sources.name(file);
-    reader.options.compose.dotenv_examples.get(path::parent(name)).filter(|example| example.path == name)
+    reader.options.compose.run.dotenv_examples.get(path::parent(name)).filter(|example| example.path == name)
 }
 
 /// Whether Compose got no env file for the project. If a command names a missing one, a new `.env` would not help.

@@ -53,7 +53,7 @@ fn context(state: &mut Loading<'_, '_>, values: &Values, text: &Text) -> Option<
         return None;
     }
     let joined = path::join(&values.scope.folder, known);
-    Some(windows_paths::follow(state, text, joined, windows_paths::REFERENCE))
+    Some(windows_paths::follow(state, text, joined, windows_paths::PathUse::Reference))
 }
 
 /// A mapping, or a list of `NAME=value`.

@@ -68,7 +68,7 @@ impl<'a> Finder<'a> {
         let is_bare = spec.home.is_none()
             && spec.env_files.is_empty()
             && self.files.lacks(&spec.folder, &[".env"])
-            && !self.options.dotenv_examples.contains_key(&spec.folder);
+            && !self.options.run.dotenv_examples.contains_key(&spec.folder);
         if let Some((place, known)) = &self.variables {
             let is_same = place.as_ref().map_or(is_bare, |(folder, home, env_files)| {
                 !is_bare && (folder, home, env_files) == (&spec.folder, &spec.home, &spec.env_files)

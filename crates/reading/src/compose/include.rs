@@ -207,7 +207,7 @@ impl Loading<'_, '_> {
     /// The path that `text` means in `folder`; `None` if it is unknown.
     fn locate(&mut self, folder: &str, text: &Text) -> Option<String> {
         let joined = path::join(folder, text.known()?);
-        Some(windows_paths::follow(self, text, joined, windows_paths::REFERENCE))
+        Some(windows_paths::follow(self, text, joined, windows_paths::PathUse::Reference))
     }
 
     /// The file that `include` or `extends` names. Reports it if it cannot be read.

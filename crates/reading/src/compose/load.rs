@@ -12,7 +12,6 @@ use super::start::{Basis, Starts};
 use super::store::Store;
 use super::values::Values;
 use super::variables::Variables;
-use super::windows_paths::WindowsPath;
 use super::{other_options, resources, service, volumes};
 use crate::container::only_hides_variables;
 use crate::hash::HashSet;
@@ -85,7 +84,7 @@ pub(super) fn load(
     let mut services = Vec::with_capacity(model.services.places());
     for (name, raw) in model.services.iter() {
         let Some(mut read) = service::read(&mut state, &model, name, raw) else { continue };
-        let others = if options.keeps_other_options {
+        let others = if options.run.keeps_other_options {
             other_options::read(&mut state, &model, raw, &read)
         } else {
             other_options::for_rules(&mut state, raw, &read)
@@ -149,7 +148,7 @@ pub(super) fn load(
 /// An env file declares no service, network or volume.
 fn may_hide_declarations(problem: &Problem) -> bool {
     match problem {
-        Problem::MissingReference { what, .. } => *what != "env_file" && WindowsPath::of(problem).is_none(),
+        Problem::MissingReference { what, .. } => *what != "env_file",
         Problem::NotSeen(gap) => !only_hides_variables(gap),
         Problem::Syntax { .. } | Problem::NotUtf8 { .. } | Problem::Unreadable { .. } => true,
         _ => false,

@@ -71,8 +71,6 @@ mod values;
 // What `docker stack deploy` lacks.
 mod stack_format;
 
-pub mod former;
-
 #[cfg(test)]
 mod tests;
 
@@ -81,9 +79,9 @@ pub use commands::{Assignment, Command, sets_project_directory};
 pub use consistency::{MODE_WITH_NETWORKS, NAME_WITH_REPLICAS};
 pub use load::{name_from_folder, names_project};
 pub use mount_syntax::mount;
-pub use options::{DotenvExample, Options, ProjectFiles};
+pub use options::{DotenvExample, Options, ProjectFiles, RunOptions};
 pub use port_syntax::ports;
-pub use problem::Problem;
+pub use problem::{Problem, WindowsPath};
 pub use project::{Attachment, Build, Dependency, HealthLimits, Network, Project, Service, Volume};
 pub use projects::{
     Projects, Resolved, project, project_with_profiles, projects, projects_with_starts, resolve,
@@ -93,7 +91,3 @@ pub use stack_format::{ComposeOnly, Feature, compose_only_parts};
 pub use start::{Basis, Creates, Start, Starts, stage_in};
 pub use starts::{Known, Purpose};
 pub use unseen::Unseen;
-pub use windows_paths::WindowsPath;
-
-// The paths under which these were released.
-pub use crate::container::{Gap, LongPort, Mount, MountKind, MountSource, Port, PortRange, Variable, Words};

@@ -96,7 +96,8 @@ pub(super) fn read(
                         }
                         if let MountSource::Bind(source, Some(path)) = &mut found.mount.source {
                             let joined = std::mem::take(path);
-                            *path = windows_paths::follow(state, source, joined, windows_paths::MOUNT);
+                            *path =
+                                windows_paths::follow(state, source, joined, windows_paths::PathUse::Mount);
                         }
                         if field == Field::Volumes && is_merged {
                             // From then on, the paths of other folders count as different.

@@ -20,19 +20,30 @@ pub struct Options {
     pub projects: Vec<ProjectFiles>,
     /// Absolute, or empty if no name depends on it: Compose names a project after its folder.
     pub working_directory: String,
-    /// Services also get the options that no rule reads.
+    /// What kraftlint works out for one run. Other programs leave it as it is.
     #[doc(hidden)]
+    pub run: RunOptions,
+}
+
+impl Options {
+    /// Whether these options leave out other ways to start the compose files.
+    pub fn picks_one_start(&self) -> bool {
+        !self.files.is_empty() || !self.profiles.is_empty() || !self.env_files.is_empty()
+    }
+}
+
+/// The options that follow from what a run is for, and from what it has found.
+#[derive(Debug, Clone, Default)]
+pub struct RunOptions {
+    /// Services also get the options that no rule reads.
     pub keeps_other_options: bool,
     /// Two revisions are compared. Then even a sentence about a start counts, because someone may have data there.
-    #[doc(hidden)]
     pub is_compared: bool,
     /// What to read in place of a missing `.env`, by its folder.
-    #[doc(hidden)]
     pub dotenv_examples: HashMap<String, DotenvExample>,
 }
 
 /// A file such as `.env.example` that stands in for a missing `.env`.
-#[doc(hidden)]
 #[derive(Debug, Clone)]
 pub struct DotenvExample {
     /// Its path.

@@ -134,8 +134,21 @@ pub enum Problem {
         /// The kind of reference: `env_file`, `extends`, `include`.
         what: &'static str,
     },
+    /// A path with backslashes. It leads to a file or folder, but only on Windows.
+    WindowsPath(WindowsPath),
     /// Something that could not be followed, so the project was not read completely.
     NotSeen(Gap),
+}
+
+/// A path that only leads to its file or folder on Windows.
+#[derive(Debug, Clone)]
+pub struct WindowsPath {
+    /// Its place.
+    pub span: Span,
+    /// The path with its backslashes.
+    pub written: String,
+    /// It is the source of a mount. Otherwise Compose itself needs it.
+    pub is_mounted: bool,
 }
 
 impl Problem {
@@ -158,6 +171,9 @@ impl Problem {
             | Problem::Dotenv { span, message } => (message.clone(), Some(*span)),
             Problem::MissingReference { span, path, what } => {
                 (format!("the {what} {path} does not exist"), Some(*span))
+            }
+            Problem::WindowsPath(path) => {
+                (format!("{} only exists on Windows", path.written), Some(path.span))
             }
             Problem::Unset { .. }
             | Problem::ContainerNameTwice { .. }

@@ -134,7 +134,6 @@ pub struct Service {
     /// Other options.
     pub switches: Switches,
     /// The options that the other fields do not describe in full. Only those about ports, unless all were asked for.
-    #[doc(hidden)]
     pub other_options: Vec<OtherOption>,
     /// The place of a setting in `deploy` that only Swarm uses.
     pub swarm: Option<Span>,

@@ -61,7 +61,7 @@ pub(super) fn of_project(
             Ok(id) => read.push(id),
             // Without `--env-file`, the file may be missing, and a directory of that name is ignored.
             Err(ReadError::Missing | ReadError::Directory) if !asked => {
-                let example = options.dotenv_examples.get(&spec.folder);
+                let example = options.run.dotenv_examples.get(&spec.folder);
                 read.extend(example.and_then(|example| read_example(store, view, example, &mut variables)));
             }
             Err(reason) => {

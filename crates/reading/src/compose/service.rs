@@ -362,11 +362,7 @@ fn health_is_off(state: &mut Loading<'_, '_>, raw: &RawService) -> bool {
 
 fn switches(state: &mut Loading<'_, '_>, raw: &RawService) -> Switches {
     let has = |field: &str| raw.named(field).any(|layer| !layer.is_null);
-    let mut found = Switches {
-        has_more_groups: has("group_add"),
-        has_mem_limit: has("mem_limit"),
-        ..Switches::default()
-    };
+    let mut found = Switches { has_more_groups: has("group_add"), ..Switches::default() };
     let gives =
         |entry: Text| entry.known().is_none_or(|entry| entry.contains("uid=") || entry.contains("mode="));
     for layer in raw.of(Field::Secrets).chain(raw.of(Field::Tmpfs)) {

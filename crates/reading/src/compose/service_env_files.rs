@@ -85,7 +85,8 @@ fn open(state: &mut Loading<'_, '_>, folder: &str, text: &Text) -> (String, Resu
     if written.starts_with('~') {
         return (written.to_owned(), Err(ReadError::Outside));
     }
-    let path = windows_paths::follow(state, text, path::join(folder, written), windows_paths::REFERENCE);
+    let path =
+        windows_paths::follow(state, text, path::join(folder, written), windows_paths::PathUse::Reference);
     // An empty path stays empty and matches no file.
     let found = if written.is_empty() { Err(ReadError::Missing) } else { state.store.open(&path) };
     (path, found)

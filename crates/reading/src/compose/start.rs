@@ -54,7 +54,6 @@ pub struct Start {
     /// The machines that its command names with `ssh`, `--context` or the like, from the outside in. They may have holes.
     pub hosts: Vec<String>,
     /// Its command is only part of a sentence or a comment.
-    #[doc(hidden)]
     pub is_in_prose: bool,
     /// Its command is in a test, which throws the containers away.
     pub is_in_test: bool,

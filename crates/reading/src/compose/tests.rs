@@ -601,8 +601,7 @@ fn backslashes_separate_folders_only_for_the_rules() {
 
     let p = one(&files);
     assert_eq!(environment(service(&p, "k")), "A=1 B=2");
-    let written = p.problems.iter().map(|problem| Some(super::WindowsPath::of(problem)?.written));
-    assert_eq!(Vec::from_iter(written), [Some("..\\a.env")]);
+    assert!(matches!(&p.problems[..], [Problem::WindowsPath(path)] if path.written == "..\\a.env"));
 
     let (out, _) = run_with(&files, &[], &Options::default(), View::Compose);
     assert!(matches!(&out.projects[0].problems[..], [Problem::MissingReference { what: "env_file", .. }]));

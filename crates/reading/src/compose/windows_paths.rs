@@ -5,41 +5,21 @@
 
 use super::loading::Loading;
 use super::options::View;
-use super::problem::Problem;
-use crate::source::{Span, path};
+use super::problem::{Problem, WindowsPath};
+use crate::source::path;
 use crate::text::Text;
 
-/// `Problem` is released and cannot gain a variant, so these are kinds of `MissingReference`, which they are outside Windows.
-pub(super) const REFERENCE: &str = "Windows path";
-pub(super) const MOUNT: &str = "mounted Windows path";
-
-/// A path that only leads to its file or folder on Windows.
-#[derive(Debug, Clone, Copy)]
-pub struct WindowsPath<'p> {
-    /// Its place.
-    pub span: Span,
-    /// The path with its backslashes.
-    pub written: &'p str,
-    /// It is the source of a mount. Otherwise Compose itself needs it.
-    pub is_mounted: bool,
-}
-
-impl WindowsPath<'_> {
-    /// `None` if the problem is another one.
-    pub fn of(problem: &Problem) -> Option<WindowsPath<'_>> {
-        let Problem::MissingReference { span, path, what } = problem else { return None };
-        let found = WindowsPath { span: *span, written: path, is_mounted: *what == MOUNT };
-        [REFERENCE, MOUNT].contains(what).then_some(found)
-    }
+/// What a path is for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum PathUse {
+    /// Compose itself needs the file.
+    Reference,
+    /// It is the source of a mount.
+    Mount,
 }
 
 /// The path that is meant by `written`; `joined` is its location if backslashes are parts of names.
-pub(super) fn follow(
-    state: &mut Loading<'_, '_>,
-    written: &Text,
-    joined: String,
-    what: &'static str,
-) -> String {
+pub(super) fn follow(state: &mut Loading<'_, '_>, written: &Text, joined: String, usage: PathUse) -> String {
     let is_relative = written.known().is_some_and(is_relative_with_backslash);
     if !is_relative || state.view == View::Compose {
         return joined;
@@ -48,7 +28,9 @@ pub(super) fn follow(
     let meant = path::normalise(&joined.replace('\\', "/"));
     if state.store.is_there(&meant) {
         let span = written.span();
-        state.problems.add(span, Problem::MissingReference { span, path: written.as_str().to_owned(), what });
+        let path =
+            WindowsPath { span, written: written.as_str().to_owned(), is_mounted: usage == PathUse::Mount };
+        state.problems.add(span, Problem::WindowsPath(path));
         return meant;
     }
 

@@ -248,16 +248,6 @@ pub struct TemplateOptions {
     pub has_other_signs: bool,
 }
 
-/// Records that a task of Ansible fills in this file.
-pub fn mark_template(sources: &mut Sources, id: FileId, options: TemplateOptions) {
-    let Some(file) = sources.files.get_mut(id.0 as usize) else { return };
-    // Several tasks may use it.
-    let known = file.template.get_or_insert_default();
-    known.keeps_line_ends |= options.keeps_line_ends;
-    known.strips_indents |= options.strips_indents;
-    known.has_other_signs |= options.has_other_signs;
-}
-
 impl File {
     fn new(name: Arc<str>, content: Content) -> File {
         File {
@@ -289,11 +279,6 @@ impl File {
     /// Its bytes; see [`Content::bytes`].
     pub fn bytes(&self) -> &[u8] {
         self.content.bytes()
-    }
-
-    #[doc(hidden)]
-    pub fn may_address_us(&self) -> bool {
-        self.may_have_directive()
     }
 
     /// False if no comment in it can be for kraftlint, as in nearly every file.
@@ -384,7 +369,6 @@ impl Sources {
     }
 
     /// The same for contents that are already decoded.
-    #[doc(hidden)]
     pub fn share(&mut self, name: &str, content: Content) -> FileId {
         if let Some(id) = self.by_name.get(name) {
             return *id;
@@ -416,8 +400,17 @@ impl Sources {
         }
     }
 
+    /// Records that a task of Ansible fills in this file.
+    pub fn mark_template(&mut self, id: FileId, options: TemplateOptions) {
+        let Some(file) = self.files.get_mut(id.0 as usize) else { return };
+        // Several tasks may use it.
+        let known = file.template.get_or_insert_default();
+        known.keeps_line_ends |= options.keeps_line_ends;
+        known.strips_indents |= options.strips_indents;
+        known.has_other_signs |= options.has_other_signs;
+    }
+
     /// Has [`Sources::hide`] marked a part of `span`?
-    #[doc(hidden)]
     pub fn is_hidden(&self, span: Span) -> bool {
         let place = span.range();
         self.file(span.file).hidden.iter().any(|part| part.start < place.end && place.start < part.end)

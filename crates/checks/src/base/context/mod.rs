@@ -72,22 +72,22 @@ impl<'m> Context<'m> {
 
     /// The settings that count for a node.
     pub(crate) fn settings_of(&self, node: &Node) -> &'m Settings {
-        nested::at(self.settings, homes::of_node(self.sources, node))
+        self.settings.at(homes::of_node(self.sources, node))
     }
 
     /// The same for a container.
     pub(crate) fn settings_of_process(&self, process: &Process) -> &'m Settings {
-        nested::at(self.settings, homes::of_process(self.sources, process))
+        self.settings.at(homes::of_process(self.sources, process))
     }
 
     /// The same for a file.
     pub(crate) fn settings_in(&self, file: FileId) -> &'m Settings {
-        nested::at(self.settings, homes::of_file(self.sources, file))
+        self.settings.at(homes::of_file(self.sources, file))
     }
 
     /// Is the file one of a few that the user has picked, and not from a folder with all of them?
     pub(crate) fn is_picked(&self, file: FileId) -> bool {
-        crate::base::settings::caveats(self.settings).files.contains_key(self.sources.name(file))
+        self.settings.run.caveats.files.contains_key(self.sources.name(file))
     }
 
     pub(crate) fn is_test_data(&self, place: Span) -> bool {
@@ -113,7 +113,7 @@ impl<'m> Context<'m> {
 
     /// A cluster has one purpose, so it is enough that the settings of one node say so.
     pub(crate) fn is_production(&self, cluster: &'m Cluster) -> bool {
-        if nested::folders(self.settings).values().is_empty() {
+        if self.settings.run.folders.values().is_empty() {
             return self.settings.production;
         }
         self.nodes(cluster).any(|node| self.settings_of(node).production)

@@ -45,7 +45,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 fn restarting<'m>(cx: &OneChange<'m>, partitions: &Partitions<'_>) -> Vec<(i32, Pair<'m>)> {
     let brokers = cx.pairs().filter(|pair| has_partitions(pair.old));
     let (restart, stay): (Vec<_>, Vec<_>) =
-        brokers.partition(|pair| cx.settings.restarts.contains(&pair.new.name));
+        brokers.partition(|pair| cx.settings.run.restarts.contains(&pair.new.name));
 
     match restart.iter().find(|pair| pair.old.id().is_none()) {
         Some(any) if stay.is_empty() => partitions.brokers().map(|id| (id, *any)).collect(),

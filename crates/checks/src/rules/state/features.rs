@@ -84,5 +84,5 @@ pub(crate) fn place_of_release(node: &Node) -> Span {
 
 /// Does the change start this node anew?
 pub(crate) fn restarts(cx: &Context<'_>, old: &Node, new: &Node) -> bool {
-    old.versions != new.versions || cx.settings.restarts.contains(&new.name)
+    old.versions != new.versions || cx.settings.run.restarts.contains(&new.name)
 }

@@ -381,6 +381,7 @@ fn one(cx: &WholeRun<'_>, project: &Deployment, problem: &Problem, ours: &HashSe
         | Problem::Unset { .. }
         | Problem::Required { .. }
         | Problem::MissingReference { .. }
+        | Problem::WindowsPath(_)
         | Problem::NotSeen(_) => {}
     }
 }

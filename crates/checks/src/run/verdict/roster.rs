@@ -1,7 +1,6 @@
 //! The nodes of the cluster that a verdict is about.
 
 use super::wiring::Wiring;
-use crate::base::nested;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 
@@ -93,7 +92,7 @@ impl<'m> Roster<'m> {
                 .iter()
                 .any(|one| one.name.as_ref().is_some_and(|name| self.cluster.name.contains(name)))
         };
-        self.cluster.declared && nested::all(self.cx.settings).any(names_it)
+        self.cluster.declared && self.cx.settings.with_nested().any(names_it)
     }
 
     /// How many processes run for these nodes.

@@ -12,8 +12,7 @@ use std::sync::OnceLock;
 use super::scripts::is_jar_or_store;
 use crate::script::{self, Edit, Script, Shell};
 use grammar::{Document, Instruction, escape_sign, instructions, list};
-pub use reading::by_name::dockerfile_variant as variant;
-use reading::compose::{Build, Service};
+use reading::compose::Build;
 use reading::container::{Gap, Mount, MountKind, MountSource, Words};
 use reading::hash::HashMap;
 use reading::source::{FileId, Span, path};
@@ -62,9 +61,6 @@ pub struct Built {
     shell: Option<Vec<Text>>,
 }
 
-/// Another name for [`RunInstruction`].
-pub type Run = RunInstruction;
-
 /// A `RUN`.
 #[derive(Debug, Clone)]
 pub struct RunInstruction {
@@ -87,7 +83,6 @@ impl RunInstruction {
     }
 
     /// The same without those that only show a message.
-    #[doc(hidden)]
     pub fn actions(&self) -> &Script {
         self.actions.get_or_init(|| self.parse().without_messages())
     }
@@ -120,11 +115,6 @@ pub fn start<'s>(
         _ => (entrypoint, command),
     };
     entrypoint.into_iter().chain(command)
-}
-
-/// The same for a service of Compose.
-pub fn start_words<'s>(service: &'s Service, built: Option<&'s Built>) -> impl Iterator<Item = &'s Words> {
-    start(service.entrypoint.as_ref(), service.command.as_ref(), built)
 }
 
 impl Built {

@@ -13,7 +13,7 @@ use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use knowledge::kafka::mention;
 use reading::jinja::{Filled, Traced, Value};
-use reading::source::{TemplateOptions, mark_template};
+use reading::source::TemplateOptions;
 use reading::text::HOLE;
 
 /// About the memory of a task, a command or a file that is kept for a host, without its text.
@@ -229,7 +229,7 @@ impl Run<'_, '_, '_> {
             strips_indents: self.switch(step, "lstrip_blocks", false) != Some(false),
             has_other_signs: step.task.option(&["comment_start_string", "comment_end_string"]).is_some(),
         };
-        mark_template(&mut self.repository.reader.sources, file, options);
+        self.repository.reader.sources.mark_template(file, options);
     }
 
     /// Something of unknown contents is at `path` from now on.

@@ -235,7 +235,10 @@ fn of_compose(
     };
     let missing: HashSet<Span> = project.problems.iter().filter_map(place).collect();
     project.problems.retain(|problem| match problem {
-        Problem::MissingReference { .. } | Problem::Unset { .. } | Problem::Required { .. } => false,
+        Problem::MissingReference { .. }
+        | Problem::WindowsPath(_)
+        | Problem::Unset { .. }
+        | Problem::Required { .. } => false,
         Problem::Undeclared { .. } | Problem::Invalid { .. } => gap.is_none(),
         _ => true,
     });

@@ -84,7 +84,7 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Start
     hosts::add_peers(reader, &mut all);
 
     let examples = EnvExamples::for_projects(reader, all.iter().map(|one| &one.project));
-    let dotenv_examples = reader.options.compose.dotenv_examples.values();
+    let dotenv_examples = reader.options.compose.run.dotenv_examples.values();
     for example in dotenv_examples {
         let file = reader.sources.find(&example.path);
         model.compose.dotenv_examples.extend(file);

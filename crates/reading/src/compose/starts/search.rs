@@ -113,7 +113,7 @@ impl Search<'_, '_> {
         let mut starts = Vec::from_iter(stacks().flat_map(|stack| &stack.starts.all).cloned());
         starts.extend(self.family.commands.iter().cloned());
         let mut starts = proof::weigh(starts, self.parts, &self.family.stacks_by_file());
-        if !self.finder.options.is_compared {
+        if !self.finder.options.run.is_compared {
             proof::drop_bases_in_prose(&mut starts);
         }
         starts.order_by_key(|start| (start.basis == Basis::Mentioned, usize::MAX - start.files.len()));

@@ -225,7 +225,6 @@ impl GitFiles {
 }
 
 /// What the command line needs beside the files.
-#[doc(hidden)]
 impl GitFiles {
     /// The roots to read in the commit: today's `roots`, and the places from which files have moved into them.
     pub fn follow(&mut self, roots: &[String]) -> Vec<String> {

@@ -27,7 +27,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
         return;
     }
 
-    let must_restart = |new: &Node| cx.settings.restarts.contains(&new.name);
+    let must_restart = |new: &Node| cx.settings.run.restarts.contains(&new.name);
     let is_restarted = |pair: &Pair<'_>| must_restart(pair.new) || leaves_data(cx, *pair);
     let is_full_stop = !cx.transition().rolling(must_restart).refusals.is_empty()
         || moves_quorum && !erased.iter().all(is_restarted);

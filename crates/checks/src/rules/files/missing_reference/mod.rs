@@ -7,7 +7,7 @@ use std::cell::LazyCell;
 use crate::base::lookups::jaas_file::needed_jaas_file;
 use crate::base::prelude::*;
 use model::{Absent, Table};
-use reading::compose::{Problem, WindowsPath};
+use reading::compose::Problem;
 use reading::container::MountKind;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -30,7 +30,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let mut index: HashMap<(&str, &str), usize> = HashMap::default();
         let ours = nodes.iter().filter_map(|n| deployment.processes.get(n.process?.process));
         let needed = LazyCell::new(|| deployment.needed_by(ours.map(|s| s.name.as_str())));
-        for problem in deployment.problems.iter().filter(|problem| WindowsPath::of(problem).is_none()) {
+        for problem in &deployment.problems {
             let Problem::MissingReference { span, path, what } = problem else { continue };
             if cx.model.paths.absent.get(path).is_some_and(|a| a.written || a.is_started_there) {
                 continue;

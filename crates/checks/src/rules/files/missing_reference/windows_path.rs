@@ -1,25 +1,26 @@
 //! KL009: a path with backslashes, which Compose only finds on Windows.
 
 use crate::base::prelude::*;
-use reading::compose::WindowsPath;
+use reading::compose::{Problem, WindowsPath};
 
 const WHY: &str = "On Linux and macOS, a backslash is part of the name";
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let Some(first) = cx.model.nodes_of(cx.at).next() else { return };
 
-    for path in cx.deployment.problems.iter().filter_map(WindowsPath::of) {
+    for problem in &cx.deployment.problems {
+        let Problem::WindowsPath(path) = problem else { continue };
         let finding = if path.is_mounted { mounted(cx, path) } else { Some(referred_to(cx, first, path)) };
         out.extend(finding);
     }
 }
 
-fn referred_to(cx: &Context<'_>, node: &Node, path: WindowsPath<'_>) -> Finding {
+fn referred_to(cx: &Context<'_>, node: &Node, path: &WindowsPath) -> Finding {
     cx.about(node, finding(path, "Compose"))
 }
 
 /// `None` unless a node or a program beside it needs what is there.
-fn mounted(cx: &OneDeployment<'_>, path: WindowsPath<'_>) -> Option<Finding> {
+fn mounted(cx: &OneDeployment<'_>, path: &WindowsPath) -> Option<Finding> {
     let is_it = |mount: &&Mount| matches!(&mount.source, MountSource::Bind(written, _) if written.span() == path.span);
     let mount_of = |node: &Node| cx.process_of(node)?.mounts.iter().find(is_it);
 
@@ -42,7 +43,7 @@ fn may_save_files(mount: &Mount) -> bool {
     !mount.read_only && !path::file_name(mount.target.as_str()).contains('.')
 }
 
-fn not_mounted(path: WindowsPath<'_>, may_have_files: bool) -> Finding {
+fn not_mounted(path: &WindowsPath, may_have_files: bool) -> Finding {
     let finding = finding(path, "Docker").effect(Effect::Misbehaves, None);
     if !may_have_files {
         return finding;
@@ -53,7 +54,7 @@ fn not_mounted(path: WindowsPath<'_>, may_have_files: bool) -> Finding {
 }
 
 /// It works on Windows, so it is no error.
-fn finding(path: WindowsPath<'_>, program: &str) -> Finding {
+fn finding(path: &WindowsPath, program: &str) -> Finding {
     let right = path.written.replace('\\', "/");
     Finding::new(Code::KL009, path.span, format!("the path {} only works on Windows", path.written))
         .label("written with backslashes")

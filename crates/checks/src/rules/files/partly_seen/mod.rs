@@ -10,7 +10,7 @@ mod values;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use knowledge::secret::is_secret_key;
-use reading::compose::{Problem, Unseen, WindowsPath};
+use reading::compose::{Problem, Unseen};
 use reading::container::{Gap, UNFILLED_TEMPLATE};
 use reading::source::ReadError;
 
@@ -52,7 +52,11 @@ fn may_hide_node(problem: &Problem, deployment: &Deployment) -> bool {
 }
 
 fn missing_file(problem: &Problem) -> Option<Span> {
-    if let Problem::MissingReference { span, .. } = problem { Some(*span) } else { None }
+    match problem {
+        Problem::MissingReference { span, .. } => Some(*span),
+        Problem::WindowsPath(path) => Some(path.span),
+        _ => None,
+    }
 }
 
 /// Adds the places of the gaps that it reports to `reported`.
@@ -123,8 +127,6 @@ fn may_have_more(names: &str, why: &str) -> String {
 
 fn in_deployment(problem: &Problem, reported: &HashSet<Span>) -> Option<Finding> {
     let (place, message) = match problem {
-        // Its file was read.
-        _ if WindowsPath::of(problem).is_some() => return None,
         Problem::NotSeen(gap) if !reported.contains(&gap.span) => {
             return Some(skipped(gap.span, format!("not checked: {}", gap.why), way_to_see(gap)));
         }

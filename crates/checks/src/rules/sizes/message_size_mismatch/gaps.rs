@@ -167,7 +167,7 @@ pub(super) fn of_other_limits(
     // Brokers that restart get the limit of their files.
     if let Some(Number { value, span }) = cx.state().and_then(|state| lowest_saved(state, brokers))
         && sent > value
-        && cx.settings.restarts.is_empty()
+        && cx.settings.run.restarts.is_empty()
     {
         let what = format!(
             "producers allow messages of up to {}, but the saved state shows a limit of {}",

@@ -3,7 +3,6 @@
 use super::users::all_variants;
 use super::view::nodes;
 use crate::base::prelude::*;
-use crate::base::settings::picks_one_start;
 use crate::base::survey::Outside;
 use knowledge::kafka::cluster_id::IdValue;
 
@@ -39,7 +38,7 @@ impl<'m> Repeated<'m> {
     pub(super) fn find(run: &Context<'m>, survey: &Context<'m>, outside: &'m Outside) -> Repeated<'m> {
         let (run, survey) = (Side { cx: run, outside }, Side { cx: survey, outside });
         let mut clusters = started_alike(run, survey);
-        if !picks_one_start(run.cx.settings) {
+        if !run.cx.settings.compose.picks_one_start() {
             clusters.extend(started_from_above(run, survey));
         }
 
