@@ -6,7 +6,6 @@ use crate::plan;
 use engine::cluster::stage::ReplacedValues;
 use engine::rules::Revision;
 use engine::rules::rollout::has_data_at_stake;
-use engine::rules::Revision;
 use engine::settings::Settings;
 use reading::source::Files;
 

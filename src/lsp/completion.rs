@@ -130,7 +130,7 @@ impl Place<'_> {
 
     /// The variables of an unknown image are named as those of Apache's.
     fn image(&self) -> &'static Facts {
-        self.node.map(|node| node.image_facts).filter(|image| !image.is_unknown()).unwrap_or(style::usual())
+        self.node.map(|node| node.image.facts).filter(|image| !image.is_unknown()).unwrap_or(style::usual())
     }
 
     /// The newest definition of a key that one of the releases has.

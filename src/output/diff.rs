@@ -17,11 +17,6 @@ use reading::source::{Sources, Span};
 /// The most lines before and after a change.
 const CONTEXT: usize = 3;
 
-/// Files before and after as a unified diff without secrets.
-pub(crate) fn diff<'c>(changes: impl IntoIterator<Item = (&'c str, &'c [u8], &'c [u8])>) -> String {
-    Patch::new(changes, &Sources::default()).text
-}
-
 /// A unified diff without secrets.
 #[derive(Default)]
 pub(crate) struct Patch {
@@ -224,7 +219,8 @@ mod tests {
     use super::*;
 
     fn hunks(old: &str, from: &str, to: &str) -> String {
-        let diff = diff([("a.env", old.as_bytes(), old.replace(from, to).as_bytes())]);
+        let new = old.replace(from, to);
+        let diff = Patch::new([("a.env", old.as_bytes(), new.as_bytes())], &Sources::default()).text;
         diff.replace("--- a/a.env\n+++ b/a.env\n", "")
     }
 

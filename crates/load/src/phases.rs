@@ -13,7 +13,6 @@ use crate::{
 };
 use model::finished::View;
 use model::{Loaded, Places};
-use reading::compose;
 use reading::source::Filtered;
 
 /// Reads everything below `roots` and builds the model.

@@ -148,7 +148,7 @@ fn mounted(files: &dyn Files, model: &Model) -> Vec<String> {
     const NAMING: [&str; 4] = ["KAFKA_OPTS", "EXTRA_ARGS", "KAFKA_JMX_OPTS", "KAFKA_SSL_KEYSTORE_FILENAME"];
     // Bitnami's scripts look for certificates by fixed names.
     let has_names =
-        |n: &&Node| n.image.family == Family::Bitnami && n.settings.get("ssl.keystore.type").is_some();
+        |n: &&Node| n.image.family() == Family::Bitnami && n.settings.get("ssl.keystore.type").is_some();
     let naming = model.nodes.iter().filter(|n| {
         has_names(n)
             || n.settings.get("ssl.keystore.location").is_some()

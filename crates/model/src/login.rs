@@ -199,7 +199,7 @@ impl Node {
     /// Do Bitnami's scripts write the users of this listener, from variables such as `KAFKA_CLIENT_USERS`?
     pub fn has_bitnami_users(&self, listener: &str) -> bool {
         let key = || format!("listener.name.{}.plain.sasl.jaas.config", listener.to_lowercase());
-        self.image.family == Family::Bitnami
+        self.image.family() == Family::Bitnami
             && self.settings.get(&key()).is_some_and(|setting| setting.value.slice().is_all_hole())
     }
 

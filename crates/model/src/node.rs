@@ -16,7 +16,7 @@ use crate::stack::Stack;
 use crate::table::{NodeRef, ProcessRef};
 use crate::witness::Evidence;
 use knowledge::image::dockerfile::Built;
-use knowledge::image::{self, Facts, Family, Image, MissingId};
+use knowledge::image::{Image, MissingId};
 use knowledge::kafka::catalog::{self, Scope};
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use knowledge::kafka::listener::{
@@ -128,8 +128,6 @@ pub struct Node {
     pub folder: String,
     /// The container image, if the node runs in one.
     pub image: Image,
-    /// What is known about that image.
-    pub image_facts: &'static Facts,
     /// The span of the image's name, if the image is unknown and its variables are interpreted by their naming convention.
     pub unknown_image: Option<Span>,
     /// False for a container whose image is unknown. Such an image may contain more settings.
@@ -310,7 +308,6 @@ impl Node {
             files: Vec::new(),
             folder: folder.to_owned(),
             image: Image::unknown(),
-            image_facts: image::of_family(Family::Unknown),
             unknown_image: None,
             image_known: true,
             versions,
@@ -674,12 +671,6 @@ impl Node {
     /// Clears the values that were cached from the settings of a node. Call this whenever the settings change.
     pub fn forget_answers(&mut self) {
         self.known = Known::default();
-    }
-
-    /// Records which image a node runs.
-    pub fn set_image_facts(&mut self, facts: &'static Facts) {
-        self.image.family = facts.family;
-        self.image_facts = facts;
     }
 
     /// Whether `listener` is the inter-broker listener of `node`. If the choice is unknown, a node's only broker listener must be it.

@@ -12,7 +12,7 @@ impl Model {
     /// The mount, or the `COPY` in the node's Dockerfile, that provides a `server.properties` which the node's image ignores.
     pub fn unread_file<'m>(&'m self, node: &'m Node) -> Option<&'m Mount> {
         let entry = node.entry.as_ref()?;
-        if !entry.pristine || entry.file.is_some() || !node.image_facts.ignores_other_files {
+        if !entry.pristine || entry.file.is_some() || !node.image.facts.ignores_other_files {
             return None;
         }
 

@@ -1,5 +1,7 @@
 //! Shows each text to the engine as a folder of ordinary files.
 
+use std::sync::Arc;
+
 use std::borrow::Cow;
 
 use super::file::File;

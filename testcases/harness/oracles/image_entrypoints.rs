@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use engine::image::{
-    ConfigFile, Container, Environment, Family, IMAGES, LogDirs, Recognised, Started, of_family,
+    ConfigFile, Container, Environment, Family, IMAGES, LogDirs, Started, of_family, recognise,
 };
 use engine::kafka::setting::{KafkaSettings, Origin, Setting};
 use engine::kafka::version::VersionSet;
@@ -64,7 +64,7 @@ fn no_facts_by_family(complaints: &mut Complaints) {
             let code = fs::read_to_string(&file).unwrap();
             for wrong in WRONG.iter().filter(|wrong| code.contains(*wrong)) {
                 complaints.add(format!(
-                    "{}: `{wrong}` loses the image's own facts; see `Node::image_facts`",
+                    "{}: `{wrong}` loses the image's own facts; see `Image::facts`",
                     file.display()
                 ));
             }
@@ -118,7 +118,8 @@ fn start(case: &Value) -> Started {
         let (name, value) = text(argument).split_once('=').unwrap();
         environment.set(at_anchor(name), Some(at_anchor(value)), Origin::Override);
     }
-    let Recognised { image, facts } = Recognised::of(&at_anchor(text(&case["image"])), &[]);
+    let image = recognise(&at_anchor(text(&case["image"])), &[]);
+    let facts = image.facts;
     facts.start(Container {
         versions: image.versions,
         anchor,

@@ -17,7 +17,7 @@ pub(super) fn assumed_image(node: &Node) -> Option<&'static str> {
     if !is_only_gap || !lists_quorum() || node.is_finished {
         return None;
     }
-    match node.image_facts.name().filter(|_| node.unknown_image.is_some()) {
+    match node.image.facts.name().filter(|_| node.unknown_image.is_some()) {
         Some("bitnami") => Some("the image works like Bitnami's"),
         Some("confluent") => Some("the image works like Confluent's"),
         Some("apache") => Some("the image works like apache/kafka"),

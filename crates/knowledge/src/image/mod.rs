@@ -34,7 +34,7 @@ pub use bitnami::{Purpose, login_module};
 pub use environment::Environment;
 pub use facts::{Facts, WrittenFolders};
 pub use java::Java;
-pub use recognise::{Image, Recognised, identify, recognise};
+pub use recognise::{Image, identify, recognise};
 pub use start::{ConfigFile, Container, MissingId, Started};
 pub use storage::{Data, DataKind, Formatting, LogDirs};
 pub use tools::ToolPaths;

@@ -8,8 +8,8 @@ use reading::text::Text;
 /// What an image reference shows.
 #[derive(Debug, Clone, Copy)]
 pub struct Image {
-    /// The family.
-    pub family: Family,
+    /// What is known about the image.
+    pub facts: &'static Facts,
     /// The Kafka releases that it may contain.
     pub versions: VersionSet,
     /// True if the tag gives the version.
@@ -21,43 +21,24 @@ pub struct Image {
 impl Image {
     /// An unknown image.
     pub fn unknown() -> Image {
-        Image { family: Family::Unknown, versions: VersionSet::all(), tagged: false, early: false }
-    }
-}
-
-/// An [`Image`] with its facts. `Image` cannot hold them: a private field would break the programs that build one.
-#[derive(Debug, Clone, Copy)]
-pub struct Recognised {
-    /// What the reference shows.
-    pub image: Image,
-    /// What is known about that image.
-    pub facts: &'static Facts,
-}
-
-impl Recognised {
-    /// An unknown image.
-    pub fn unknown() -> Recognised {
-        Recognised { image: Image::unknown(), facts: of_family(Family::Unknown) }
+        Image { facts: of_family(Family::Unknown), versions: VersionSet::all(), tagged: false, early: false }
     }
 
-    /// Like [`recognise`].
-    pub fn of(reference: &Text, aliases: &[(String, Family)]) -> Recognised {
-        let reference = Reference::parse(reference.as_str());
-        let facts = find(&reference, aliases);
-
-        let family = facts.family;
-        let image = match (facts.release)(&reference) {
-            Some(Named { versions, early }) => Image { family, versions, tagged: true, early },
-            None => Image { family, versions: (facts.unnamed)(&reference), ..Image::unknown() },
-        };
-        Recognised { image, facts }
+    /// The family whose scripts the image runs.
+    pub fn family(&self) -> Family {
+        self.facts.family
     }
 }
 
 /// Parses an image reference. Only the last segments count, because private mirrors change registry hosts and
 /// namespaces. `aliases` are repositories whose family the user gave, with or without the registry host.
 pub fn recognise(reference: &Text, aliases: &[(String, Family)]) -> Image {
-    Recognised::of(reference, aliases).image
+    let reference = Reference::parse(reference.as_str());
+    let facts = find(&reference, aliases);
+    match (facts.release)(&reference) {
+        Some(Named { versions, early }) => Image { facts, versions, tagged: true, early },
+        None => Image { facts, versions: (facts.unnamed)(&reference), tagged: false, early: false },
+    }
 }
 
 /// The facts about the image that [`recognise`] finds, for callers that do not need its Kafka release.
@@ -139,7 +120,7 @@ mod tests {
     fn image(s: &str) -> (Family, String) {
         let aliases = [("corp/broker".to_owned(), Family::Bitnami)];
         let i = recognise(&Text::decoded(s, Span { file: FileId(0), start: 0, end: 1 }), &aliases);
-        (i.family, if i.early { "before 3.0".to_owned() } else { i.versions.describe() })
+        (i.family(), if i.early { "before 3.0".to_owned() } else { i.versions.describe() })
     }
 
     #[test]

@@ -91,7 +91,7 @@ pub(super) fn claim_formatted(
 
 /// What becomes of a value in a file: an image of the user's own may fill in placeholders before the start.
 pub(super) fn as_received(node: &Node) -> fn(&Text) -> Text {
-    if node.image_facts.is_unknown() { placeholder::unknown } else { Text::clone }
+    if node.image.facts.is_unknown() { placeholder::unknown } else { Text::clone }
 }
 
 /// The complete configuration file for the entrypoint.
@@ -183,7 +183,7 @@ pub(super) fn use_bitnamis_jaas_file(reader: &mut Reader<'_>, container: &Contai
     const FILES: [&str; 2] =
         ["/bitnami/kafka/config/kafka_jaas.conf", "/opt/bitnami/kafka/config/kafka_jaas.conf"];
     let is_by_image = |s: &Setting| s.origin == Origin::Image && s.key().ends_with(".sasl.jaas.config");
-    if node.image.family != Family::Bitnami || !node.settings.iter().any(is_by_image) {
+    if node.image.family() != Family::Bitnami || !node.settings.iter().any(is_by_image) {
         return;
     }
     match FILES.iter().find_map(|file| JaasFile::parse(text_at(reader, container, file)?)) {

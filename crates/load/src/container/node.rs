@@ -13,7 +13,7 @@ use crate::shared::{commands, edited};
 use knowledge::image::dockerfile::Built;
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::{guards_entrypoint, uses_entrypoint};
-use knowledge::image::{self, Environment, Family, Recognised, style, variable};
+use knowledge::image::{self, Environment, Family, Image, style, variable};
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::script::PossibleEdits;
 use model::{Entry, Networking, Stack};
@@ -32,9 +32,9 @@ pub(super) fn read(
 ) -> Option<Node> {
     let process = container.process;
     let options = reader.options_of_process(process);
-    let Recognised { mut image, mut facts } = recognise(reader, container, run);
+    let mut image = recognise(reader, container, run);
     image.versions = options.kafka_version.unwrap_or(image.versions);
-    let image_known = !facts.is_unknown();
+    let image_known = !image.facts.is_unknown();
     if !image_known {
         let mounts = container.mounts().map(|m| m.target.as_str());
         let guessed = if process.build.is_none() {
@@ -42,8 +42,9 @@ pub(super) fn read(
         } else {
             image::guess(mounts, std::iter::empty())
         };
-        facts = guessed.map_or(facts, image::of_family);
+        image.facts = guessed.map_or(image.facts, image::of_family);
     }
+    let facts = image.facts;
     if (image_known && !facts.is_kafka()) || run.program < Program::Unknown {
         return None;
     }
@@ -71,7 +72,6 @@ pub(super) fn read(
         stack: stack(process, at, deployment),
         ..Node::new(&name, process.name.span(), &deployment.folder, image.versions)
     };
-    node.set_image_facts(facts);
 
     let found = if run.program == Program::Server || container.is_foreign(run) {
         let is_found = by_own_start(reader, &mut node, container, environment, run);
@@ -118,14 +118,14 @@ pub(super) fn read(
 
 /// Identifies the container's image. A tool's image is only recognised by its name, which is weaker evidence than server settings or a
 /// command that starts a server. With those, the image is treated as unknown.
-fn recognise(reader: &mut Reader<'_>, container: &Container<'_>, run: &Run) -> Recognised {
+fn recognise(reader: &mut Reader<'_>, container: &Container<'_>, run: &Run) -> Image {
     let by_name = container.image(reader.options_of_process(container.process).images);
     let mut is_server =
         || container.claim == Claim::Own || run.program == Program::Server || has_own_file(reader, container);
     match container.reference() {
         Some(name) if by_name.facts.family == Family::Tool && is_server() => {
             let repository = Reference::parse(name.as_str()).repository.to_owned();
-            Recognised::of(name, &[(repository, Family::Unknown)])
+            image::recognise(name, &[(repository, Family::Unknown)])
         }
         _ => by_name,
     }
@@ -227,7 +227,7 @@ fn by_entrypoint(
     run: &Run,
 ) -> bool {
     let process = container.process;
-    let facts = node.image_facts;
+    let facts = node.image.facts;
     let first = process.command.as_ref().and_then(|c| c.words.first());
     let serves = first.and_then(|word| facts.serves(word.as_str()));
     if serves == Some(false) {

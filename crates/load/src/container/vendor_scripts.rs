@@ -64,7 +64,7 @@ pub(super) fn are_patched_for_kraft(
     node: &Node,
     environment: &Environment<'_>,
 ) -> bool {
-    if node.image.family != Family::Confluent
+    if node.image.family() != Family::Confluent
         || node.versions.bits() & VersionSet::since((3, 4, 0)).bits() != 0
     {
         return false;

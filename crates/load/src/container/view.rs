@@ -11,7 +11,7 @@ use crate::shared::walk::Start;
 use knowledge::image::dockerfile::Built;
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::{mentions_entrypoint, unsets_variable};
-use knowledge::image::{self, Environment, Family, Recognised};
+use knowledge::image::{self, Environment, Family, Image};
 use knowledge::kafka::placeholder;
 use knowledge::secret::is_secret_key;
 use model::EndpointKind;
@@ -147,10 +147,10 @@ impl<'s> Container<'s> {
     }
 
     /// What is known about that image. If the user described an image, its own name counts.
-    pub(super) fn image(&self, told: &[(String, Family)]) -> Recognised {
+    pub(super) fn image(&self, told: &[(String, Family)]) -> Image {
         let named = self.process.image.as_ref();
         let of = |reference: Option<&Text>| {
-            reference.map_or_else(Recognised::unknown, |reference| Recognised::of(reference, told))
+            reference.map_or_else(Image::unknown, |reference| image::recognise(reference, told))
         };
         let is_told =
             !told.is_empty() && named.is_some_and(|n| image::identify(n, &[]) != image::identify(n, told));

@@ -7,7 +7,7 @@ use crate::shared::walk::{Start, Walk};
 use crate::shared::{commands, dockerfiles, edited, standalone};
 use knowledge::image::dockerfile;
 use knowledge::image::dockerfile::Built;
-use knowledge::image::{self, Family, Image};
+use knowledge::image::{self, Image};
 use knowledge::kafka::placeholder;
 use knowledge::script::Format;
 use reading::compose::Build;
@@ -33,7 +33,7 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
         let image = image::recognise(&built.base, reader.options_of(node).images);
         if reader.options_of(node).kafka_version.is_none() && image.tagged {
             node.versions = image.versions;
-            node.image = Image { family: Family::Unknown, ..image };
+            node.image = Image { facts: node.image.facts, ..image };
         }
         follow(reader, node, &built, &context, &copy);
         node.built = Some(Box::new(built));

@@ -33,7 +33,7 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
     for node in model.nodes.iter_mut().filter(|node| !node.is_release_told()) {
         let process = node.process.and_then(|at| deployments.get(at.deployment)?.processes.get(at.process));
         // These are custom version numbers: KRaft was added in 2.8, which no one runs.
-        if node.image.early && node.image_facts.is_unknown() && is_kraft(node) {
+        if node.image.early && node.image.facts.is_unknown() && is_kraft(node) {
             (node.versions, node.image.early, node.image.tagged) = (VersionSet::all(), false, false);
         }
 

@@ -45,7 +45,7 @@ pub(super) fn narrow(node: &mut Node) {
         catalog::known_in(Scope::Server, s.key()) == 0
             && catalog::key_changes(Scope::Server, s.key()).any(gone)
     };
-    let may_be_early = !kraft && left.oldest() == VersionSet::all().oldest() && node.image_facts.is_unknown();
+    let may_be_early = !kraft && left.oldest() == VersionSet::all().oldest() && node.image.facts.is_unknown();
     if may_be_early && let Some(setting) = node.settings.iter().find(is_old) {
         found = vec![of_key(setting, Named::early())];
         left = Named::early().versions;
@@ -122,7 +122,7 @@ fn knowing(node: &Node, setting: &Setting, kraft: bool) -> VersionSet {
         return all;
     }
     // Confluent Server has some keys before Kafka does.
-    let ahead = node.image_facts.has_own_keys && known.newest() == all.newest();
+    let ahead = node.image.facts.has_own_keys && known.newest() == all.newest();
     let migrates = key == "zookeeper.metadata.migration.enable" && value.eq_ignore_ascii_case("true");
     let is_zookeepers = || catalog::key_changes(Scope::Server, key).any(|f| f.kind == ChangeKind::ZooKeeper);
     if ahead || kraft && !migrates && is_zookeepers() { all } else { known }

@@ -10,9 +10,9 @@ pub(super) fn weigh(reader: &Reader<'_>, model: &mut Model) {
         let process =
             tool.process().and_then(|at| model.process(at)).filter(|process| process.build.is_none());
         let image = process.and_then(|process| {
-            Some(image::Recognised::of(process.image.as_ref()?, reader.options_of_process(process).images))
+            Some(image::recognise(process.image.as_ref()?, reader.options_of_process(process).images))
         });
-        let of_kafka = image.filter(|found| found.facts.is_kafka()).map(|found| found.image);
+        let of_kafka = image.filter(|found| found.facts.is_kafka());
         let known = of_kafka.filter(|image| image.tagged && !image.early);
         let all = releases.entry(first.name.file()).or_insert(VersionSet::NONE);
         *all = all.or(known.map_or_else(VersionSet::all, |image| image.versions));

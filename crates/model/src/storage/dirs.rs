@@ -24,7 +24,7 @@ impl Node {
 
     /// The key or variable with which a user sets `log.dirs`.
     pub fn log_dirs_setting(&self) -> &'static str {
-        if self.entry.is_some() { self.image_facts.log_dirs_variable } else { "log.dirs" }
+        if self.entry.is_some() { self.image.facts.log_dirs_variable } else { "log.dirs" }
     }
 }
 
@@ -79,7 +79,7 @@ fn clean(path: &str) -> &str {
 
 /// True if Kafka uses its own default for what these files do not set.
 fn default_counts(node: &Node) -> bool {
-    let keeps_default = node.image_facts.log_dirs == LogDirs::KafkasDefault;
+    let keeps_default = node.image.facts.log_dirs == LogDirs::KafkasDefault;
     let script = keeps_default && node.entry.as_ref().is_some_and(|e| e.pristine && e.complete);
     script || node.entry.is_none() && node.settings.iter().any(|s| s.origin == Origin::File)
 }

@@ -59,7 +59,7 @@ impl Node {
 
     /// The data volume that the vendor's image declares.
     pub fn image_volume(&self) -> Option<&'static str> {
-        let data = self.image_facts.data?;
+        let data = self.image.facts.data?;
         (data.kind == DataKind::Volume).then_some(data.folder)
     }
 

@@ -1,7 +1,7 @@
 //! Whether the init containers of a pod may make its disks writable.
 
 use crate::deployment::Process;
-use knowledge::image::Recognised;
+use knowledge::image::recognise;
 use knowledge::script::{self, Command};
 use reading::container::{Mount, MountKind};
 use reading::source::path;
@@ -35,7 +35,8 @@ fn may_be_root(init: &Process) -> bool {
         return user.known().is_none_or(|user| user.split(':').next() == Some("0"));
     }
     let Some(reference) = init.image.as_ref().filter(|_| init.build.is_none()) else { return true };
-    let Recognised { image, facts } = Recognised::of(reference, &[]);
+    let image = recognise(reference, &[]);
+    let facts = image.facts;
     image.early
         || facts.contents(reference.as_str(), image.versions).is_none_or(|contents| contents.user == 0)
 }

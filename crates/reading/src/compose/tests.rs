@@ -45,7 +45,7 @@ fn service<'p>(project: &'p Project, name: &str) -> &'p Service {
 }
 
 fn environment(service: &Service) -> String {
-    let one = |v: &super::Variable| match &v.value {
+    let one = |v: &crate::container::Variable| match &v.value {
         Some(value) => format!("{}={}", v.name, value.as_str().replace(HOLE, "?")),
         None => v.name.as_str().to_owned(),
     };

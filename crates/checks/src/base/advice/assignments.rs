@@ -35,7 +35,7 @@ pub(crate) struct Assignments<'m> {
 impl<'m> Assignments<'m> {
     /// Starts empty, unless the first variable would discard the image's defaults. Then it starts with those.
     pub(crate) fn of(node: &'m Node) -> Assignments<'m> {
-        let is_stock = node.image_facts.default_file.is_some()
+        let is_stock = node.image.facts.default_file.is_some()
             && !new_lines::starts_with_sample(node)
             && node.settings.iter().all(|setting| setting.origin == Origin::Image);
 

@@ -9,7 +9,7 @@ pub(crate) fn spelled(node: &Node, key: &str) -> String {
     let names = || node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| s.name.as_str());
     let has_variables = node.entry.is_some() && names().next().is_some();
     if has_variables
-        && let Some(style) = style::of_container(node.image_facts, names())
+        && let Some(style) = style::of_container(node.image.facts, names())
         && let Some(variable) = style.variable(key, node.versions)
     {
         return variable;

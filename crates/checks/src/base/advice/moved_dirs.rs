@@ -13,7 +13,7 @@ pub(crate) fn move_dirs(node: &Node, lead: &str, new_path: impl Fn(&str) -> Opti
     let mut dirs = node.data_dirs().unwrap_or_default();
     let metadata = if is_set("metadata.log.dir") { dirs.pop() } else { None };
 
-    if node.image_facts.log_dirs == LogDirs::Overwritten
+    if node.image.facts.log_dirs == LogDirs::Overwritten
         && node.entry.is_some()
         && let Some((old, new)) = dirs.iter().find_map(|dir| Some((dir.path, new_path(dir.path)?)))
     {

@@ -147,7 +147,7 @@ pub(crate) fn name_beside(node: &Node, key: &str, sample: Option<&Sample<'_>>) -
         return Some(variable);
     }
     let names = node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| s.name.as_str());
-    style::of_container(node.image_facts, names)?.variable(key, node.versions)
+    style::of_container(node.image.facts, names)?.variable(key, node.versions)
 }
 
 /// Gives the container of `node` a variable that it does not have.

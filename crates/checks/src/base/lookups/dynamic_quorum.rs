@@ -25,7 +25,7 @@ pub(crate) fn bootstrap_servers(node: &Node) -> Option<&Setting> {
 
 /// Does the entrypoint of its image stop a controller that has no voter list, even on a formatted disk?
 pub(crate) fn image_needs_voters(node: &Node) -> bool {
-    if node.image_facts.formatting != Formatting::Plain || !node.formats.is_empty() {
+    if node.image.facts.formatting != Formatting::Plain || !node.formats.is_empty() {
         return false;
     }
     // Confluent's images then format with --no-initial-controllers (confluentinc/kafka-images#506).

@@ -7,7 +7,7 @@ pub(crate) const MEBIBYTE: u64 = 1 << 20;
 
 /// The maximum heap of the broker, and where it is set.
 pub(crate) fn heap_of(node: &Node) -> Option<(u64, Option<&Text>)> {
-    let is_plain = node.image_facts.java.has_usual_heap;
+    let is_plain = node.image.facts.java.has_usual_heap;
     if node.entry.as_ref().is_some_and(|e| !is_plain || !e.pristine) {
         return None;
     }

@@ -63,7 +63,7 @@ pub(crate) fn agent_port(option: &str) -> Option<u16> {
 /// The ports that the JVM opens besides the listeners: place, port, what opens it, and the variable.
 pub(crate) fn ports(node: &Node) -> Vec<(Slice<'_>, u16, &'static str, &str)> {
     let mut out = Vec::new();
-    let names: &[&str] = if node.image_facts.java.reads_jmx_variables {
+    let names: &[&str] = if node.image.facts.java.reads_jmx_variables {
         &["JMX_PORT", "KAFKA_JMX_PORT"]
     } else {
         &["JMX_PORT"]

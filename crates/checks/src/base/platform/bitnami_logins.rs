@@ -80,7 +80,7 @@ impl Logins {
 
 /// Do the scripts start this node, and may it have a listener with SASL?
 pub(crate) fn are_used(node: &Node) -> bool {
-    if node.image.family != Family::Bitnami || node.is_plaintext() {
+    if node.image.family() != Family::Bitnami || node.is_plaintext() {
         return false;
     }
     let Some((_, listeners)) = node.listeners() else { return true };

@@ -56,7 +56,7 @@ fn uses_image_volume(model: &Model, node: &Node) -> bool {
 
 /// The directories that no lasting disk has. A broker's copy of the metadata log is no loss.
 fn dirs_in_container<'m>(model: &'m Model, node: &'m Node) -> Vec<DataDir<'m>> {
-    if node.image_facts.log_dirs == LogDirs::ChosenAtStart || Form::in_revision(model, node) == Form::Workflow
+    if node.image.facts.log_dirs == LogDirs::ChosenAtStart || Form::in_revision(model, node) == Form::Workflow
     {
         return Vec::new();
     }
@@ -81,7 +81,7 @@ fn goes_with_container(model: &Model, node: &Node, dir: &DataDir<'_>) -> bool {
     match node.keeper(process, dir.path) {
         Keeper::Anonymous | Keeper::Image => loses_unnamed_volumes,
         // An unknown image may declare a volume.
-        Keeper::Container => loses_unnamed_volumes || node.image_known && node.image_facts.is_kafka(),
+        Keeper::Container => loses_unnamed_volumes || node.image_known && node.image.facts.is_kafka(),
         Keeper::Named | Keeper::Other => dir.mount.is_some_and(|mount| mount.kind == MountKind::Tmpfs),
     }
 }

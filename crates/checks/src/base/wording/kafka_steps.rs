@@ -467,7 +467,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
 
     /// It has its own metadata versions, and can balance partitions.
     fn is_confluent_server(&self, node: &Node) -> bool {
-        node.image.family == Family::ConfluentServer
+        node.image.family() == Family::ConfluentServer
             || matches!(
                 Form::in_revision(self.cluster.model, node),
                 Form::CpAnsible | Form::ConfluentOperator

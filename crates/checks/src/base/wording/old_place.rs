@@ -39,7 +39,7 @@ fn old_paths(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, lead: &str) -> Adv
 
     let mut values = Vec::new();
     if list(&was) != list(&is) {
-        if new.image_facts.log_dirs == LogDirs::Overwritten && new.entry.is_some() {
+        if new.image.facts.log_dirs == LogDirs::Overwritten && new.entry.is_some() {
             return format!("{lead} set {} to {}.", new.log_dirs_setting(), list(&was)).into();
         }
         values.push(("log.dirs", list(&was)));

@@ -119,7 +119,7 @@ fn open_port(form: Form, node: &Node, syntax: Syntax, wanted: Option<u16>) -> St
     let port = listener.and_then(|listener| listener.port()).unwrap_or(DEFAULT_PORT);
     let bound = listener.and_then(|listener| listener.host()).filter(|host| !address::is_wildcard(host));
 
-    let needs_name = node.image_facts.binds_own_address_without.is_some();
+    let needs_name = node.image.facts.binds_own_address_without.is_some();
     let host = match (bound, form, syntax) {
         (Some(host), ..) => host,
         _ if !needs_name => "localhost",

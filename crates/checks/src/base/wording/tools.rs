@@ -89,7 +89,7 @@ impl Tools {
 }
 
 fn shell(model: &Model, node: &Node) -> Shell {
-    if node.image_facts.is_native {
+    if node.image.facts.is_native {
         Shell::Beside(node.to_string())
     } else if model.is_pod(node) {
         Shell::Pod
@@ -104,7 +104,7 @@ fn folder<'m>(model: &'m Model, form: Form, node: &'m Node) -> &'m str {
     if form == Form::Strimzi {
         return "/opt/kafka/bin/";
     }
-    if let Some(folder) = node.image_facts.tools.folder {
+    if let Some(folder) = node.image.facts.tools.folder {
         return folder;
     }
     if let Some(folder) = node.host.as_ref().and_then(|host| model.hosts.tool_folders.get(&host.folder)) {
@@ -120,7 +120,7 @@ fn folder<'m>(model: &'m Model, form: Form, node: &'m Node) -> &'m str {
 fn suffix(form: Form, node: &Node) -> &'static str {
     let is_confluents = matches!(form, Form::CpAnsible | Form::ConfluentOperator)
         || matches!(start_script(node), Some((_, "")));
-    if is_confluents { "" } else { node.image_facts.tools.suffix }
+    if is_confluents { "" } else { node.image.facts.tools.suffix }
 }
 
 /// The folder and the suffix of the script that starts Kafka. The tools have the same.

@@ -35,7 +35,7 @@ fn rest_proxy(cx: &OneNode<'_>) -> Option<Finding> {
     const DEFAULT_PORT: u16 = 8082;
     let node = cx.node;
     let is_vendors = node.entry.as_ref().is_some_and(|entry| entry.complete && entry.pristine);
-    if node.image.family != Family::ConfluentLocal || !is_vendors {
+    if node.image.family() != Family::ConfluentLocal || !is_vendors {
         return None;
     }
 

@@ -48,7 +48,7 @@ fn covers(entry: &[Port], listener: &Listener<'_>) -> bool {
 fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[Port]) -> Option<Finding> {
     let port = entry.first().filter(|p| p.protocol == "tcp")?;
     let target = port.target.start;
-    let plain = node.image_facts.opens_only_kafkas_ports;
+    let plain = node.image.facts.opens_only_kafkas_ports;
     if !plain
         || cx.model.stock_image(node).is_none()
         || node.incomplete.is_some()

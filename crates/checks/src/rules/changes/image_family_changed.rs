@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 
 pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let Pair { old, new } = pair;
-    if old.image_facts == new.image_facts {
+    if old.image.facts == new.image.facts {
         return None;
     }
 
@@ -87,6 +87,6 @@ fn user(model: &Model, node: &Node) -> Option<u32> {
 
     match &process.user {
         Some(user_and_group) => user_and_group.known()?.split(':').next()?.trim().parse().ok(),
-        None => node.image_facts.data.map(|data| data.user),
+        None => node.image.facts.data.map(|data| data.user),
     }
 }

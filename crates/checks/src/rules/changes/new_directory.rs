@@ -49,7 +49,7 @@ fn format_step(node: &Node, cluster: &Cluster) -> FormatStep {
         return FormatStep::MayFormatTheRest;
     }
 
-    let formatting = if node.entry.is_some() { node.image_facts.formatting } else { Formatting::Unknown };
+    let formatting = if node.entry.is_some() { node.image.facts.formatting } else { Formatting::Unknown };
     match formatting {
         Formatting::SkipsFormatted => FormatStep::MayFormatTheRest,
         Formatting::Unknown if commands.is_empty() => FormatStep::NotInFiles,

@@ -23,7 +23,7 @@ const LIBS: [&str; 3] = ["/usr/share/java/kafka/", "/opt/kafka/libs/", "/opt/bit
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let facts = node.image_facts;
+    let facts = node.image.facts;
     if !facts.has_only_kafkas_classes || !node.shows_all_files {
         return;
     }
@@ -102,7 +102,7 @@ fn sets_class_path(node: &Node, process: &Process) -> bool {
 
 /// An unseen CLASSPATH may name any folder but that of the data.
 fn may_be_in_class_path(node: &Node, mount: &Mount) -> bool {
-    let has_data = node.image_facts.data.is_some_and(|data| path::is_below(data.folder, mount.path()));
+    let has_data = node.image.facts.data.is_some_and(|data| path::is_below(data.folder, mount.path()));
     !has_data && !path::file_name(mount.path()).contains('.')
 }
 

@@ -44,7 +44,7 @@ const REMOVED: [(u32, &[&str]); 2] = [
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    if !node.image_facts.is_native {
+    if !node.image.facts.is_native {
         let found = jvm::variables(node).find_map(|(name, value)| judge(name, value, java_of(node)));
         out.extend(found.or_else(|| half_heap(node)).or_else(|| jmx_port(|name| node.variable(name))));
     }
@@ -96,7 +96,7 @@ fn java_of(node: &Node) -> u32 {
         return 17;
     }
 
-    let java = node.image_facts.java;
+    let java = node.image.facts.java;
     if node.image.early || !node.image_known {
         return java.oldest;
     }

@@ -7,7 +7,7 @@ use knowledge::image::WrittenFolders;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let image = node.image_facts;
+    let image = node.image.facts;
     let Some(WrittenFolders { config: folder, logs }) = image.written_folders else { return };
     let Some(entry) = &node.entry else { return };
     if image.file_replaces_variables && entry.file.is_some() {
@@ -41,7 +41,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let writable = (cx.wording(node.process).writable)(&[folder, logs, "/tmp"]);
     // An empty folder would hide the files from which Bitnami's scripts start.
     let advice =
-        if node.image.family == Family::Bitnami { String::new() } else { format!(", or {writable}") };
+        if node.image.family() == Family::Bitnami { String::new() } else { format!(", or {writable}") };
     let message = format!(
         "{} cannot write its configuration to {folder}, because the whole container is read-only",
         node.title()

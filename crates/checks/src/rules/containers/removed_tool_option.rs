@@ -54,8 +54,8 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             continue;
         }
 
-        let image::Recognised { image, facts } =
-            image::Recognised::of(image, &cx.settings_of_process(process).images);
+        let image = image::recognise(image, &cx.settings_of_process(process).images);
+        let facts = image.facts;
         if !facts.is_kafka() || image.early || image.versions.is_empty() {
             continue;
         }

@@ -135,7 +135,7 @@ fn not_found(node: &Node, command: &Command) -> Option<Finding> {
     let word = &command.words.first()?.text;
     let program =
         word.known().filter(|program| !program.contains('/') || FOLDERS.contains(&path::parent(program)))?;
-    let Misnamed { label, help, right } = misnamed(node.image_facts, tool(command)?, program)?;
+    let Misnamed { label, help, right } = misnamed(node.image.facts, tool(command)?, program)?;
     let message = format!("a script runs {program} in {node}, but that command is not found in its image");
     let finding = Finding::at(Code::KL626, word.slice(), message)
         .label(label)

@@ -16,14 +16,14 @@ pub(crate) fn in_dockerfile(cx: &OneNode<'_>, out: &mut Sink) {
 fn install(node: &Node) -> Option<Finding> {
     const MANAGERS: [&str; 7] = ["apk", "apt", "apt-get", "dnf", "install_packages", "microdnf", "yum"];
     let built = node.built.as_deref()?;
-    let facts = node.image_facts;
+    let facts = node.image.facts;
     let (own, user) = (facts.package_managers, facts.user_name?);
     let first = own.first()?;
     if !Reference::parse(built.base.as_str()).is_official() {
         return None;
     }
     // From 8.3 on, Confluent's images have no package manager at all (confluentinc/common-docker `base-java-micro`).
-    let is_bare = matches!(node.image.family, Family::Confluent | Family::ConfluentServer)
+    let is_bare = matches!(node.image.family(), Family::Confluent | Family::ConfluentServer)
         && node.versions.within(VersionSet::since((4, 3, 0)));
     built.runs.iter().find_map(|run| {
         let (script, as_user) = (run.actions(), &run.user);
@@ -101,13 +101,13 @@ fn waits_without_nc(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     let mut programs = script.commands.iter().filter(waits).filter_map(|command| command.own_words().next());
     let word = programs.find(|word| word.as_str() == "nc")?;
     let image = process.image.as_ref()?;
-    let known = image::Recognised::of(image, &cx.settings_of_process(process).images);
+    let known = image::recognise(image, &cx.settings_of_process(process).images);
     let installs =
         script.mentions_any(&["install", "PATH"]) || script.may_run(&["apk"]) || is_looked_up(script, "nc");
     known
         .facts
-        .contents(image.as_str(), known.image.versions)
-        .filter(|has| has.lacks("nc", known.image.versions) && !installs)?;
+        .contents(image.as_str(), known.versions)
+        .filter(|has| has.lacks("nc", known.versions) && !installs)?;
     let message = format!("{process} uses nc to wait for a port, but its image does not include nc");
     let finding = Finding::at(Code::KL626, word.slice(), message)
         .severity(Severity::Warning)

@@ -11,12 +11,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if node.entry.as_ref().is_none_or(|entry| !entry.pristine || entry.file.is_some()) || node.image.early {
         return;
     }
-    let Some(contents) = node.image_facts.contents(image.as_str(), node.versions) else { return };
+    let Some(contents) = node.image.facts.contents(image.as_str(), node.versions) else { return };
     let Some(config) = contents.config else { return };
     let Some((name, group)) = user.known().map(|u| u.trim().split_once(':').unwrap_or((u.trim(), ""))) else {
         return;
     };
-    let Some(own) = node.image_facts.user_name else { return };
+    let Some(own) = node.image.facts.user_name else { return };
     // These are the users of Kafka images.
     if ["kafka", "appuser", "confluent", "bitnami"].contains(&name) && name != own {
         let message = format!("{} runs as {name}, a user that its image does not have", node.title());

@@ -16,7 +16,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 fn of_file(cx: &WholeRun<'_>, deployment: &Deployment, node: &Node, entries: &[EnvEntry]) -> Option<Finding> {
     let sets_kafka = |name: &str| {
-        let key = node.image_facts.property(name, node.versions)?;
+        let key = node.image.facts.property(name, node.versions)?;
         // Applications read these from .env, too.
         let is_of_client = [Scope::Producer, Scope::Consumer, Scope::Admin]
             .iter()

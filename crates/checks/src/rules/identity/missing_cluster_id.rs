@@ -216,5 +216,5 @@ fn id_for(cx: &OneCluster<'_>) -> Option<String> {
 
 /// The variable from which its image reads the id.
 pub(super) fn variable(node: &Node) -> &'static str {
-    node.image_facts.cluster_id_variable(node.versions)
+    node.image.facts.cluster_id_variable(node.versions)
 }

@@ -120,7 +120,7 @@ fn one(cx: &OneNode<'_>, meta: &Meta, out: &mut Sink) {
     }
 
     // Bitnami's scripts use the id on the disk and ignore the variable.
-    if node.image.family == knowledge::image::Family::Bitnami {
+    if node.image.family() == knowledge::image::Family::Bitnami {
         return;
     }
 

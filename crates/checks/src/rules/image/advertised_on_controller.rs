@@ -27,11 +27,11 @@ fn by_image(node: &Node, setting: &Setting) -> Option<Finding> {
     let pristine = node.entry.as_ref().is_some_and(|e| e.pristine);
     // The script compares the value literally.
     let exact = node.settings.get("process.roles").is_some_and(|s| s.value.known() == Some("controller"));
-    let refusing = (node.image_facts.refuses_advertised_on_controller)();
+    let refusing = (node.image.facts.refuses_advertised_on_controller)();
     if !pristine || !exact || setting.name.as_str() != "KAFKA_ADVERTISED_LISTENERS" {
         return None;
     }
-    let image = node.image_facts.title;
+    let image = node.image.facts.title;
     let finding = finding(
         node,
         setting,
@@ -74,7 +74,7 @@ fn by_kafka(node: &Node, setting: &Setting) -> Option<Finding> {
 
 /// Confluent's images before 7.4 do not start without the variable either.
 fn is_demanded(node: &Node) -> bool {
-    matches!(node.image.family, Family::Confluent | Family::ConfluentServer)
+    matches!(node.image.family(), Family::Confluent | Family::ConfluentServer)
         && node.versions.within(VersionSet::before((3, 4, 0)))
 }
 

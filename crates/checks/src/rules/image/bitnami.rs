@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     // The scripts check nothing if a server.properties is mounted.
     let is_plain = |e: &&Entry| e.pristine && e.file.is_none();
     let Some(entry) = node.entry.as_deref().filter(is_plain) else { return };
-    if node.image.family != Family::Bitnami || node.image.early {
+    if node.image.family() != Family::Bitnami || node.image.early {
         return;
     }
     let strict = VersionSet::since((3, 5, 1));

@@ -8,7 +8,7 @@ use crate::base::prelude::*;
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let is_vendors = node.entry.as_ref().is_some_and(|e| e.complete && e.pristine);
-    if node.image.family == Family::ConfluentLocal && is_vendors {
+    if node.image.family() == Family::ConfluentLocal && is_vendors {
         out.extend([jmx_port(cx, node), two_options(node), rest_proxy(cx, node)].into_iter().flatten());
     }
 }

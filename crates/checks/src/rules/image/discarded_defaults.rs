@@ -9,7 +9,7 @@ use crate::base::prelude::*;
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(entry) = node.entry.as_deref() else { return };
-    let ours = matches!(node.image.family, Family::Apache | Family::ApacheNative);
+    let ours = matches!(node.image.family(), Family::Apache | Family::ApacheNative);
     if !ours || !entry.pristine || !entry.complete || entry.file.is_some() || node.incomplete.is_some() {
         return;
     }
@@ -37,7 +37,7 @@ const NEEDED: [&str; 4] =
 
 fn finding(cx: &OneNode<'_>, first: &Text, count: usize, lacking: &[&'static str]) -> Finding {
     let node = cx.node;
-    let image = node.image_facts.title;
+    let image = node.image.facts.title;
     let what = match count {
         0 | 1 => format!("{first} replaces"),
         n => format!("{first} and {} replace", counted(n - 1, "more KAFKA_ variable")),

@@ -21,7 +21,7 @@ type Judgement = (&'static str, &'static str, Severity);
 
 fn judge(node: &Node, reference: &Reference<'_>) -> Option<Judgement> {
     let numbers = reference.numbers();
-    match node.image.family {
+    match node.image.family() {
         Family::Wurstmeister => Some((
             "wurstmeister/kafka does not support KRaft mode",
             "Its start script exits with \"missing mandatory config: KAFKA_ZOOKEEPER_CONNECT\". Use \

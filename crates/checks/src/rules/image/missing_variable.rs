@@ -30,7 +30,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if !entry.pristine || !entry.complete {
         return;
     }
-    let bitnami = node.image.family == Family::Bitnami;
+    let bitnami = node.image.family() == Family::Bitnami;
     // Its scripts skip all checks when a server.properties is mounted.
     if bitnami && entry.file.is_some() {
         return;
@@ -40,7 +40,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     }
     // Variables that are required for the same reason share one finding.
     let mut told: Vec<Missing<'_>> = Vec::new();
-    for demand in node.image_facts.demands() {
+    for demand in node.image.facts.demands() {
         let versions = demand.versions();
         if !node.versions.meets(versions) || is_given(node, entry, demand) {
             continue;
@@ -68,7 +68,7 @@ fn is_first_revision(image: &Text) -> bool {
 fn program_logs(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     let process = cx.process_of(node).filter(|s| s.build.is_none() && s.user.is_none())?;
     let image = process.image.as_ref()?;
-    if node.image.family != Family::FileOnly || !image.as_str().contains("strimzi/kafka") {
+    if node.image.family() != Family::FileOnly || !image.as_str().contains("strimzi/kafka") {
         return None;
     }
     let sets = |text: &str| contains_any(text, &["LOG_DIR", "KAFKA_GC_LOG_OPTS", "EXTRA_ARGS"]);
@@ -98,7 +98,7 @@ fn is_given(node: &Node, entry: &Entry, demand: &Demand) -> bool {
         // Confluent's newer tool only checks that the variable exists. For apache/kafka, this is not certain.
         Some((_, value)) => {
             !is_blank(value)
-                || node.image.family != Family::Bitnami && node.versions.meets(VersionSet::since((4, 1, 0)))
+                || node.image.family() != Family::Bitnami && node.versions.meets(VersionSet::since((4, 1, 0)))
         }
         None => false,
     };
@@ -151,7 +151,7 @@ fn applies(node: &Node, when: When) -> Option<Why> {
 fn finding(cx: &OneNode<'_>, missing: &Missing<'_>) -> Finding {
     let node = cx.node;
     let names: Vec<&str> = missing.demands.iter().map(|d| d.variable).collect();
-    let image = node.image_facts.title;
+    let image = node.image.facts.title;
     let listed = join_names(&names);
     let label = match names.len() {
         1 => format!("{listed} is not set"),
@@ -176,7 +176,7 @@ fn finding(cx: &OneNode<'_>, missing: &Missing<'_>) -> Finding {
     };
     for demand in &missing.demands {
         let help = match zookeeper(demand) {
-            Some(_) => no_zookeeper(node.image.family).into(),
+            Some(_) => no_zookeeper(node.image.family()).into(),
             _ if demand.key == "process.roles" && has_no_mode(node) => choose_mode(cx),
             _ if demand.variable == "KAFKA_LISTENERS" => match listeners(cx) {
                 Some(all) => {
@@ -202,7 +202,7 @@ fn finding(cx: &OneNode<'_>, missing: &Missing<'_>) -> Finding {
 
 /// Confluent's image without any setting of KRaft mode, where the roles alone would not be enough.
 fn has_no_mode(node: &Node) -> bool {
-    matches!(node.image.family, Family::Confluent | Family::ConfluentServer)
+    matches!(node.image.family(), Family::Confluent | Family::ConfluentServer)
         && ["node.id", "controller.quorum.voters", "controller.listener.names"]
             .iter()
             .all(|key| !has(node, key))

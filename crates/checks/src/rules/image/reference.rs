@@ -11,7 +11,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for node in cx.model.nodes_of(cx.at) {
         if let Some(built) = &node.built {
             let base = Reference::parse(built.base.as_str());
-            let family = image::recognise(&built.base, &cx.settings_of(node).images).family;
+            let family = image::recognise(&built.base, &cx.settings_of(node).images).family();
             if let Some(finding) = unavailable(cx, Some(node), family, &built.base, &base) {
                 out.push(cx.about(node, finding));
                 continue;
@@ -20,12 +20,12 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 
         let Some(text) = cx.model.stock_image(node) else { continue };
         let reference = Reference::parse(text.as_str());
-        if !node.image_facts.is_kafka() {
+        if !node.image.facts.is_kafka() {
             continue;
         }
 
         // An image that cannot be pulled needs another name anyway, so its missing version does not matter.
-        let pulled = unavailable(cx, Some(node), node.image.family, text, &reference)
+        let pulled = unavailable(cx, Some(node), node.image.family(), text, &reference)
             .or_else(|| unpinned(text, &reference));
         // Only the image's own script writes the wrong id, and only a volume carries it to another release.
         let is_kept = || cx.process_of(node).is_some_and(|process| node.may_keep_data(process));

@@ -9,9 +9,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if !entry.pristine {
         return;
     }
-    for (variable, called) in node.image_facts.refused_variables {
+    for (variable, called) in node.image.facts.refused_variables {
         let Some((name, value)) = node.variable(variable).filter(|(_, v)| !is_blank(v)) else { continue };
-        let image = node.image_facts.title;
+        let image = node.image.facts.title;
         let message = format!("{image} does not start when {variable} is set");
         let mut finding = Finding::new(Code::KL612, name.span(), message)
             .label("rejected by the image's start script")

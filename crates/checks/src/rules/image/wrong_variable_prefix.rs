@@ -20,11 +20,11 @@ struct Lost<'m> {
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(entry) = node.entry.as_deref() else { return };
-    if node.image.family == Family::Bitnami && entry.pristine && !node.image.early {
+    if node.image.family() == Family::Bitnami && entry.pristine && !node.image.early {
         out.extend(entry.rest.iter().filter_map(|variable| near_own(cx, variable)));
     }
 
-    let image = node.image_facts;
+    let image = node.image.facts;
     let Some(prefix) = image.prefix else { return };
     if image.family == Family::Ubuntu || image.file_replaces_variables && entry.file.is_some() {
         return;
@@ -104,7 +104,7 @@ fn configured(node: &Node) -> Vec<Lost<'_>> {
 fn plain<'m>(node: &'m Node, entry: &'m Entry, prefix: &str) -> Vec<Lost<'m>> {
     // Bitnami's scripts copy these to KAFKA_CFG_… too; the last one from 4.1 on.
     const COPIED: [&str; 2] = ["AUTO_CREATE_TOPICS_ENABLE", "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"];
-    let is_copied = |name: &str| node.image.family == Family::Bitnami && COPIED.contains(&name);
+    let is_copied = |name: &str| node.image.family() == Family::Bitnami && COPIED.contains(&name);
 
     let mut found = Vec::new();
     for variable in &entry.rest {
@@ -125,7 +125,7 @@ fn misspelt<'m>(node: &'m Node, entry: &'m Entry, prefix: &str) -> Vec<Lost<'m>>
     let reads_variables = !entry.pristine || has(node, "config.providers");
     let lost = entry.rest.iter().filter_map(|v| {
         if is_property(v.name.as_str()) && !reads_variables {
-            let right = node.image_facts.variable(v.name.as_str(), node.versions)?;
+            let right = node.image.facts.variable(v.name.as_str(), node.versions)?;
             return lost(node, &v.name, v.value.as_ref()?, right);
         }
 
@@ -154,11 +154,11 @@ fn lost<'m>(node: &Node, name: &'m Text, value: &'m Text, right: String) -> Opti
 /// The keys without which this node certainly does not start.
 fn fatal(node: &Node, entry: &Entry) -> Vec<&'static str> {
     let sure = entry.pristine && entry.complete && !has(node, "zookeeper.connect");
-    if sure && node.image_facts.has_no_kraft_defaults && node.incomplete.is_none() {
+    if sure && node.image.facts.has_no_kraft_defaults && node.incomplete.is_none() {
         return lacking(node);
     }
 
-    match node.image.family {
+    match node.image.family() {
         // Its scripts copy the others that the node needs.
         Family::Bitnami
             if sure && node.versions.within(VersionSet::since((3, 6, 0))) && node.is_controller() =>
@@ -171,7 +171,7 @@ fn fatal(node: &Node, entry: &Entry) -> Vec<&'static str> {
 
 fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Finding> {
     let (first, more) = lost.split_first()?;
-    let image = node.image_facts.title;
+    let image = node.image.facts.title;
     let name = first.name.as_str();
     let is_misspelt = name.contains(|c: char| c.is_ascii_lowercase() || matches!(c, '.' | '-'));
     let what = match more.len() {
@@ -196,11 +196,11 @@ fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Finding> {
              silently ignores all others."
                 .to_owned()
         } else {
-            help(node.image_facts)
+            help(node.image.facts)
         });
     if let Some(key) = needed.first() {
-        let confluent = matches!(node.image.family, Family::Confluent | Family::ConfluentServer);
-        let image = node.image.family == Family::Bitnami || confluent && *key == "process.roles";
+        let confluent = matches!(node.image.family(), Family::Confluent | Family::ConfluentServer);
+        let image = node.image.family() == Family::Bitnami || confluent && *key == "process.roles";
         let by = if image { RefusedBy::Image } else { RefusedBy::Config };
         finding = finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(by));
     }

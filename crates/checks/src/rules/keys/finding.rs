@@ -37,7 +37,7 @@ pub(super) fn rename(owner: &Owner<'_>, setting: &Setting, key: &str) -> Option<
         && let Some(node) = owner.node
     {
         let names = std::iter::once(name.as_str());
-        let style = style::of_container(node.image_facts, names).unwrap_or(style::usual());
+        let style = style::of_container(node.image.facts, names).unwrap_or(style::usual());
         let new = match for_own_script(node, key) {
             // It is not known how the script spells these signs.
             Some(_) if key.contains(['_', '-']) => return None,

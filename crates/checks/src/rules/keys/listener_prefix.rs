@@ -89,13 +89,13 @@ fn underscores(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     );
     let mut finding = at(Code::KL501, setting, message).severity(cost::severity(cost::matters(own)))
         .label(if listener.is_some() { "read as a setting of another listener" } else { "unknown key" })
-        .help(if has_escapes(node.image_facts, setting.name.as_str()) {
+        .help(if has_escapes(node.image.facts, setting.name.as_str()) {
             "Write two underscores for an underscore in the name of a listener or mechanism, and three for a dash."
         } else {
             "No variable of this image can set this key. Set it in a complete server.properties, and mount that file."
         });
     if let Some(edit) = rename(owner, setting, &right) {
-        if has_escapes(node.image_facts, setting.name.as_str()) {
+        if has_escapes(node.image.facts, setting.name.as_str()) {
             finding = finding.help(format!("Rename it to {}.", edit.replacement));
         }
         let message = format!("rename it, so that it becomes {right}");

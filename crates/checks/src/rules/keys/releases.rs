@@ -37,7 +37,7 @@ pub(super) fn is_ancient(key: &str) -> bool {
 /// The finding about such a key.
 pub(super) fn judge_ancient(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     // The scripts of an unknown image may read it.
-    let unknown_image = owner.node.is_some_and(|n| n.image_facts.is_unknown() && n.process.is_some());
+    let unknown_image = owner.node.is_some_and(|n| n.image.facts.is_unknown() && n.process.is_some());
     if unknown_image || owner.versions.is_empty() { None } else { removed(owner, setting, VersionSet::NONE) }
 }
 
@@ -108,7 +108,7 @@ fn deprecated(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
 
 fn not_yet(owner: &Owner<'_>, setting: &Setting, known: VersionSet) -> Option<Finding> {
     // Confluent Server gets some keys before Apache Kafka does.
-    let ahead = owner.node.is_some_and(|n| n.image_facts.has_own_keys);
+    let ahead = owner.node.is_some_and(|n| n.image.facts.has_own_keys);
     let sure = !owner.versions.meets(known);
     if ahead || !sure && !owner.is_told {
         return None;

@@ -151,7 +151,7 @@ fn finding<'m>(cx: &Context<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<
 
 /// The host name that JMX gives its clients, if it is set, and the variable that sets it.
 fn rmi_host(node: &Node) -> Option<(Slice<'_>, &str)> {
-    let is_launched = node.image_facts.java.reads_jmx_variables;
+    let is_launched = node.image.facts.java.reads_jmx_variables;
     if is_launched && node.variable("KAFKA_JMX_PORT").is_some() {
         // The start script adds this host name, or the container's address, behind the user's options. Java takes the last one.
         let (name, value) = node.variable("KAFKA_JMX_HOSTNAME")?;

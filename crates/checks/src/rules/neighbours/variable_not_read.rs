@@ -116,7 +116,7 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Client) -> Option<Finding> {
     let process = cx.model.process(worker.process?).filter(|process| process.build.is_none())?;
     let (servers, _) =
         worker.bootstrap.iter().find(|(name, _)| name.as_str() == "CONNECT_BOOTSTRAP_SERVERS")?;
-    let family = image::recognise(process.image.as_ref()?, &cx.settings_of_process(process).images).family;
+    let family = image::recognise(process.image.as_ref()?, &cx.settings_of_process(process).images).family();
     let script = process.actions();
     let mut commands = script.commands.iter().filter(|command| !command.delegates);
     let (only, None) = (commands.next()?, commands.next()) else { return None };

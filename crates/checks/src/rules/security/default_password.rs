@@ -57,5 +57,5 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 fn is_images(node: &Node) -> bool {
-    node.image.family == Family::Bitnami
+    node.image.family() == Family::Bitnami
 }

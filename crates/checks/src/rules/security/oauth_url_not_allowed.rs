@@ -91,7 +91,8 @@ pub(crate) fn of_tools(cx: &WholeRun<'_>, out: &mut Sink) {
         let address = setting.value.known().map(str::trim).filter(|address| address.starts_with("http"))?;
         let process = cx.model.process(tool.process()?).filter(|s| s.build.is_none() && s.environment_incomplete.is_none())?;
         let images = &cx.settings_of_process(process).images;
-        let image::Recognised { image, facts } = image::Recognised::of(process.image.as_ref()?, images);
+        let image = image::recognise(process.image.as_ref()?, images);
+let facts = image.facts;
         let handler = tool.file()?.get("sasl.login.callback.handler.class")?;
         let may_allow = |name: &&str| process.environment.iter().any(|v| v.name.as_str() == *name && v.value.as_ref().and_then(Text::known).is_none_or(|options| options.contains(PROPERTY)));
         let is_refused = facts.is_kafka()

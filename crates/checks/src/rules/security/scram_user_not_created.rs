@@ -111,7 +111,7 @@ fn formatted_in(nodes: &[&Node]) -> HashSet<Span> {
 
 fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
     let (mechanism, _) = call.mechanism()?;
-    if !mechanism.starts_with("SCRAM-") || call.node.image_facts.creates_scram_users {
+    if !mechanism.starts_with("SCRAM-") || call.node.image.facts.creates_scram_users {
         return None;
     }
 
@@ -179,5 +179,5 @@ fn create_user(cx: &OneCluster<'_>, node: &Node, mechanism: &str, user: Option<&
 
 /// Does the image format the directory, without any users?
 fn formats_itself(node: &Node) -> bool {
-    node.image_facts.formatting == Formatting::Plain && node.entry.is_some()
+    node.image.facts.formatting == Formatting::Plain && node.entry.is_some()
 }

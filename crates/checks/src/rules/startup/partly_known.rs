@@ -77,7 +77,7 @@ fn lacks_protocol(node: &Node, listener: &str) -> bool {
 
 /// Are all unseen settings defaults of Bitnami's image? They depend on its revision, but none knows the user's own listeners.
 fn lacks_only_defaults(node: &Node) -> bool {
-    node.image.family == Family::Bitnami
+    node.image.family() == Family::Bitnami
         && node.image_known
         && node.entry.as_ref().is_some_and(|entry| entry.complete && entry.pristine && entry.file.is_none())
 }

@@ -44,7 +44,7 @@ fn starts_with_machine(cx: &Context<'_>, node: &Node) -> bool {
 fn container<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Process> {
     // An operator mounts the storage that its resource names, and some images choose their own directories.
     let is_managed = node.member.is_some()
-        || matches!(node.image_facts.log_dirs, LogDirs::ChosenAtStart | LogDirs::Overwritten);
+        || matches!(node.image.facts.log_dirs, LogDirs::ChosenAtStart | LogDirs::Overwritten);
     if is_managed || !node.is_kraft() {
         return None;
     }

@@ -9,7 +9,7 @@ use reading::container::MountKind;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    if node.image_facts.log_dirs == LogDirs::ChosenAtStart {
+    if node.image.facts.log_dirs == LogDirs::ChosenAtStart {
         return;
     }
     let Some(process) = cx.process_of(node).filter(|s| !s.has_unknown_mount()) else { return };

@@ -10,7 +10,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(process) = cx.process_of(node) else { return };
     let Some(image) = cx.model.stock_image(node) else { return };
-    let Some(contents) = node.image_facts.contents(image.as_str(), node.versions) else { return };
+    let Some(contents) = node.image.facts.contents(image.as_str(), node.versions) else { return };
     for mount in &process.mounts {
         let target = mount.path();
         if node.entry.is_some() {
@@ -68,7 +68,7 @@ fn keep_data(cx: &OneNode<'_>, mount: &Mount, finding: Finding) -> Finding {
 }
 
 fn hides_scripts(cx: &OneNode<'_>, mount: &Mount) -> Option<Finding> {
-    let is_apaches = matches!(cx.node.image.family, Family::Apache | Family::ApacheNative);
+    let is_apaches = matches!(cx.node.image.family(), Family::Apache | Family::ApacheNative);
     let is_restored = cx
         .process_of(cx.node)?
         .mounts

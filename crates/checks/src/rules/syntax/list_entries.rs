@@ -39,7 +39,7 @@ fn with_colon(cx: &Context<'_>, at: ProcessRef, process: &Process, variable: &Va
     let finding = finding.label("read as part of the name").key(name);
 
     let Some(node) = node else { return Some(finding.typo()) };
-    let image = node.image_facts;
+    let image = node.image.facts;
     let finding = match image.property(name, node.versions) {
         _ if name == image.cluster_id_variable(node.versions) => finding.key("cluster.id").typo(),
         // Other findings about such a key would remain after the fix.
@@ -71,7 +71,7 @@ fn meant_name<'a>(node: Option<&Node>, written: &'a str) -> Option<&'a str> {
 
 /// Does the image of `node` turn the variable `name` into a setting that Kafka knows?
 fn is_setting(node: &Node, name: &str) -> bool {
-    let key = node.image_facts.property(name, node.versions);
+    let key = node.image.facts.property(name, node.versions);
     key.is_some_and(|key| known_keys::is_known(DocumentKind::Server, &key))
 }
 

@@ -25,7 +25,7 @@ impl<'m> MissingClusterId<'m> {
 
         let mut peers = cx.cluster_around(node);
         peers.retain(|peer| peer.process.is_some_and(|at| at.deployment != project));
-        let gets_default = node.image.family == Family::Apache;
+        let gets_default = node.image.family() == Family::Apache;
         if gets_default && peers.iter().all(|peer| peer.written_cluster_id() == Some(APACHE_CLUSTER_ID)) {
             return None;
         }

@@ -140,7 +140,7 @@ fn foreign(node: &Node, setting: &Setting) -> Option<Finding> {
         let message = format!("Kafka reads different characters in the value of {}", setting.name);
         Finding::at(Code::KL013, setting.value.slice().range(at..end), message)
             .label("not ASCII")
-            .help(match node.image.family {
+            .help(match node.image.family() {
                 // Its scripts pass the value through sed, which drops the backslash.
                 Family::Bitnami => format!("{WHY} Use ASCII."),
                 _ => format!(

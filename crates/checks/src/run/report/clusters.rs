@@ -228,7 +228,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
     };
     report::Node {
         releases_from: node.evidence.iter().map(evidence).collect(),
-        image: node.image_facts.name().map(str::to_owned),
+        image: node.image.facts.name().map(str::to_owned),
         cluster_id: node.cluster_ids.iter().find_map(|id| match &id.value {
             IdValue::Known(text) => text.known().map(|id| mask::only_harmless("cluster.id", id).into_owned()),
             _ => None,

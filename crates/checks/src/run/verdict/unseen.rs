@@ -214,7 +214,7 @@ pub(super) fn set_in_examples(roster: &Roster<'_>) -> Vec<(Span, String)> {
 fn founding(roster: &Roster<'_>) -> Option<&'static str> {
     let is_open = |node: &Node| {
         node.has_static_voters() == Some(false)
-            && (node.entry.is_none() || node.image_facts.formatting == Formatting::Plain)
+            && (node.entry.is_none() || node.image.facts.formatting == Formatting::Plain)
             && !is_left_to_operator(node, "cluster.id")
             && !node.likely_formats().iter().any(Format::makes_voters)
     };

@@ -59,7 +59,7 @@ fn unseen_by_node<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
     if node.member.is_some() || node.is_finished {
         return None;
     }
-    let is_of_image = |gap: &&Gap| gap.span == node.anchor && node.image_facts.is_kafka() && node.image_known;
+    let is_of_image = |gap: &&Gap| gap.span == node.anchor && node.image.facts.is_kafka() && node.image_known;
     if let Some(gap) = node.owners_gap().filter(|gap| !is_of_image(gap)) {
         return Some(&gap.why);
     }
@@ -67,7 +67,7 @@ fn unseen_by_node<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
         return Some("its image is unknown");
     }
 
-    if node.entry.as_ref()?.file.is_some() && node.image_facts.file_replaces_variables {
+    if node.entry.as_ref()?.file.is_some() && node.image.facts.file_replaces_variables {
         return None;
     }
     unseen_variables(model, node.process)

@@ -39,7 +39,7 @@ impl<'a> Data<'a> {
 
     /// Where to mount a new volume: at the folder in which the image expects data.
     pub(super) fn home(&self) -> &str {
-        match (self.node.image_facts.data, self.dirs) {
+        match (self.node.image.facts.data, self.dirs) {
             (Some(data), _) => data.folder,
             // It is unknown how this image takes another path.
             (None, [only]) => only,
@@ -104,7 +104,7 @@ impl<'a> Data<'a> {
 
     /// If the image has no data folder, only a host folder can have the right owner.
     pub(super) fn needs_host_folder(&self, old: Option<&Mount>) -> bool {
-        let is_absent = self.node.image_facts.data.is_some_and(|data| data.kind == DataKind::Absent);
+        let is_absent = self.node.image.facts.data.is_some_and(|data| data.kind == DataKind::Absent);
         is_absent && !old.is_some_and(|mount| matches!(mount.source, MountSource::Bind(..)))
     }
 

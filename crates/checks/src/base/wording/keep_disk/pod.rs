@@ -23,7 +23,7 @@ pub(super) fn in_pod(cx: &Context<'_>, data: &Data<'_>, pod: &Pod) -> Vec<Advice
     });
     if !pod.has_fs_group && (needs_claim || !pod.is_prepared) {
         // Kafka's user joins this group, so any number works.
-        let group = data.node.image_facts.data.map_or(1000, |data| data.user);
+        let group = data.node.image.facts.data.map_or(1000, |data| data.user);
         steps.push(format!("Add `fsGroup: {group}` to the securityContext of the pod.").into());
     }
     if needs_claim && pod.kind == "StatefulSet" {

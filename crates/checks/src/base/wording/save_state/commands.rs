@@ -59,7 +59,7 @@ pub fn commands(revision: &Revision) -> Vec<StateCommands> {
         let nodes: Vec<&Node> = cluster.nodes.iter().filter_map(|at| model.node(*at)).collect();
         let (controllers, brokers): (Vec<&Node>, Vec<&Node>) =
             nodes.into_iter().partition(|node| node.is_controller() && !node.is_broker());
-        let rank = |node: &&Node| (!node.serves_clients(), node.image_facts.is_native);
+        let rank = |node: &&Node| (!node.serves_clients(), node.image.facts.is_native);
         let Some(node) = brokers.into_iter().min_by_key(rank) else { continue };
 
         let entrance = Entrance { model, sources, node, tools: Tools::in_revision(model, node) };

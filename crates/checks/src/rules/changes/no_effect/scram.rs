@@ -182,7 +182,7 @@ fn of_bitnami(
     reported: &[Credential],
 ) -> Option<Finding> {
     let Pair { old, new } = pair;
-    if old.image.family != Family::Bitnami {
+    if old.image.family() != Family::Bitnami {
         return None;
     }
 

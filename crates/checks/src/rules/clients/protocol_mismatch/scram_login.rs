@@ -23,7 +23,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn refused(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
-    connection.answer().map(|answer| answer.node).filter(|node| !node.image_facts.creates_scram_users)?;
+    connection.answer().map(|answer| answer.node).filter(|node| !node.image.facts.creates_scram_users)?;
     let own = connection.credentials(cx.model, cx.cluster);
     let mechanism = own.mechanism.known().filter(|mechanism| mechanism.starts_with("SCRAM-SHA-"))?;
     let user = own.user.known()?;

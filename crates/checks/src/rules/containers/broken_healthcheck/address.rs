@@ -278,7 +278,7 @@ pub(super) fn not_on_loopback(checked: &Checked<'_>, test: &Words) -> Option<Fin
         ["localhost:9092", "127.0.0.1:9092", "/dev/tcp/localhost/9092", "/dev/tcp/127.0.0.1/9092"];
 
     let node = checked.node;
-    let image = node.image_facts;
+    let image = node.image.facts;
     let overriding = image.binds_own_address_without?;
     if node.entry.as_ref().is_none_or(|entry| !entry.complete || !entry.pristine)
         || overriding.iter().any(|name| node.variable(name).is_some())

@@ -30,7 +30,7 @@ impl Checked<'_> {
             None if self.process.build.is_some() => return None,
             None => self.process.image.as_ref()?,
         };
-        self.node.image_facts.contents(image.as_str(), self.node.versions)
+        self.node.image.facts.contents(image.as_str(), self.node.versions)
     }
 
     /// The sentence that says what happens if the check always fails.

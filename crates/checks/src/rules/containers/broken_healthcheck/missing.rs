@@ -15,7 +15,7 @@ pub(super) fn program(checked: &Checked<'_>, command: &Command) -> Option<Findin
     };
 
     if let Some(tool) = tool(command) {
-        let named = misnamed(node.image_facts, tool, program)?;
+        let named = misnamed(node.image.facts, tool, program)?;
         let finding = finding(&named.label);
         return Some(match named.right {
             Some(right) => finding.help(named.help).replacing(word.slice(), right),

@@ -12,7 +12,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     {
         let (Some(test), Some(image)) = (process.health_words(), &process.image) else { continue };
         let is_tool =
-            || image::recognise(image, &cx.settings_of_process(process).images).family == Family::Tool;
+            || image::recognise(image, &cx.settings_of_process(process).images).family() == Family::Tool;
         let is_program = cx.model.neighbour_of(at).is_some() || cx.model.node_of(at).is_none() && is_tool();
         let found = match is_program {
             true => cx

@@ -64,7 +64,7 @@ pub(super) fn gives_up(checked: &Checked<'_>) -> Option<Finding> {
         None => 0.0,
     };
     let total = start_period + retries * (between + each);
-    if total >= LEAST || node.image_facts.is_native || !node.image_facts.is_kafka() {
+    if total >= LEAST || node.image.facts.is_native || !node.image.facts.is_kafka() {
         return None;
     }
     let message = format!("{checked} gives up after {total} seconds, which is too soon for Kafka to start");

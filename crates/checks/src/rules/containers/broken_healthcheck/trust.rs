@@ -89,7 +89,7 @@ impl<'m> Trust<'m> {
 
 /// Whether the container's own command installs nothing, so that it only has the programs of its image.
 fn only_starts_kafka(checked: &Checked<'_>) -> bool {
-    if !checked.node.image_facts.is_file_only() && !checked.node.shows_all_files {
+    if !checked.node.image.facts.is_file_only() && !checked.node.shows_all_files {
         return false;
     }
     let script = checked.process.actions();

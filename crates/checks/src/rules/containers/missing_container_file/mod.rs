@@ -42,7 +42,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         return;
     };
     let image = cx.model.stock_image(node).map_or("", Text::as_str);
-    if node.image_facts.contents(image, node.versions).is_none() {
+    if node.image.facts.contents(image, node.versions).is_none() {
         return;
     }
     if !node.copied_files().iter().any(|copy| certificate::is_store(copy.path())) {
@@ -187,7 +187,7 @@ fn fixed_folder(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Find
         "PEM" => &["kafka.keystore.pem", "kafka.keystore.key"],
         _ => &["kafka.keystore.jks"],
     };
-    if node.image.family != Family::Bitnami {
+    if node.image.family() != Family::Bitnami {
         return None;
     }
     let covers = |m: &Mount| {

@@ -10,7 +10,7 @@ use crate::base::prelude::*;
 use knowledge::image::bitnami_scripts::edits_mounted_file;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
-    out.extend(if cx.node.image.family == Family::Bitnami { overwritten(cx) } else { unread(cx) });
+    out.extend(if cx.node.image.family() == Family::Bitnami { overwritten(cx) } else { unread(cx) });
 }
 
 fn unread(cx: &OneNode<'_>) -> Option<Finding> {
@@ -20,14 +20,14 @@ fn unread(cx: &OneNode<'_>) -> Option<Finding> {
     } else {
         "mounted at"
     };
-    let is_written = node.image.family == Family::Apache && mount.target.as_str() == APACHES_OWN;
+    let is_written = node.image.family() == Family::Apache && mount.target.as_str() == APACHES_OWN;
     let finding = if is_written && mount.read_only && how == "mounted at" {
         read_only(node, mount)
     } else {
         without_effect(node, mount, how)
     };
 
-    let image = node.image_facts;
+    let image = node.image.facts;
     let prefix = image.prefix?;
     let help = match image.config_files.first() {
         Some(file) => format!(

@@ -181,7 +181,7 @@ pub(crate) fn skipped(span: Span, message: String, supply: impl Into<Supply>) ->
 /// An unknown image, with the nodes that run it.
 fn unknown_image(cx: &Context<'_>, nodes: &[Place<'_>]) -> Option<Finding> {
     let (_, first, _) = nodes.first()?;
-    let read_as = match first.image_facts.name() {
+    let read_as = match first.image.facts.name() {
         Some(style) => format!("it works like the {style} image"),
         None if supply::has_mounted_settings(first) => {
             "it uses the mounted property file as it is".to_owned()

@@ -224,7 +224,7 @@ fn advice_without_proof(expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>
 fn advice(id: &str, expected: &[Occurrence<'_>], deviating: &[Occurrence<'_>]) -> String {
     let built_in = deviating.iter().find(|occurrence| occurrence.id.source == IdSource::Image);
     if let Some(node) = built_in.and_then(|occurrence| occurrence.node) {
-        let variable = node.image_facts.cluster_id_variable(node.versions);
+        let variable = node.image.facts.cluster_id_variable(node.versions);
         return format!(
             "Use the cluster id {id} on every node; the image reads it from the variable {variable}."
         );

@@ -65,7 +65,7 @@ fn trust_store(node: &Node) -> Option<Finding> {
 fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     let process = cx.process_of(node)?;
     let OwnStart { word: start, script } = own_start::find(cx, process)?;
-    let image = node.image_facts;
+    let image = node.image.facts;
     let style = if image.is_file_only() { style::usual() } else { image };
     let is_server = |v: &&Variable| {
         variable::names_server(v.name.as_str()) && style.property(v.name.as_str(), node.versions).is_some()
@@ -106,7 +106,7 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
 
 /// The native image starts a program that is not run by Java (`docker/native/launch` in Kafka).
 fn heap_of_native(cx: &Context<'_>, node: &Node) -> Option<Finding> {
-    let image = node.image_facts;
+    let image = node.image.facts;
     if !image.is_native {
         return None;
     }
@@ -128,7 +128,7 @@ fn heap_of_native(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 
 /// Variables next to a mounted file, where the node reads only the file.
 fn beside_file(cx: &Context<'_>, node: &Node, entry: &Entry) -> Option<Finding> {
-    let image = node.image_facts;
+    let image = node.image.facts;
     let file = entry.file?;
     if !image.file_replaces_variables {
         return None;
@@ -217,15 +217,15 @@ fn means_same(key: &str, file: &str, variable: &str) -> bool {
 fn wrong_id(cx: &OneNode<'_>, entry: &Entry) -> Option<Finding> {
     let node = cx.node;
     let default = node.cluster_ids.iter().any(|id| id.source == IdSource::Image);
-    if !node.image_facts.has_built_in_id || !default || !entry.complete {
+    if !node.image.facts.has_built_in_id || !default || !entry.complete {
         return None;
     }
     let (name, value) = cluster_id::OTHER_VARIABLES.iter().find_map(|n| node.variable(n))?;
     if is_blank(value) {
         return None;
     }
-    let image = node.image_facts.title;
-    let right = node.image_facts.cluster_id_variable(node.versions);
+    let image = node.image.facts.title;
+    let right = node.image.facts.cluster_id_variable(node.versions);
     let is_same =
         |id: &ClusterId| matches!(&id.value, IdValue::Known(own) if own.as_str() == value.as_str().trim());
     // Any id will do as long as all nodes have the same one, and KL130 compares those that are here.

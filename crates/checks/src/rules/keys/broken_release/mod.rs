@@ -42,7 +42,7 @@ fn compressed_offsets(node: &Node) -> Option<Finding> {
 
 /// KAFKA-19584, which was still open when 4.2.0 was the newest release (apache/kafka#22023).
 fn native_login(node: &Node) -> Option<Finding> {
-    if node.image.family != Family::ApacheNative
+    if node.image.family() != Family::ApacheNative
         || !node.versions.within(VersionSet::between((4, 0, 0), (4, 2, 1)))
     {
         return None;

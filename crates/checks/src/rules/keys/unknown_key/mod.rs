@@ -49,7 +49,7 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
     let key = setting.key();
     let help = "Correct the name, or remove the setting. Kafka silently ignores unknown keys.";
     // A switch in the scripts of Bitnami's image, which other images turn into a property.
-    if let Some(node) = owner.node.filter(|n| n.image.family != Family::Bitnami)
+    if let Some(node) = owner.node.filter(|n| n.image.family() != Family::Bitnami)
         && (key == "allow.plaintext.listener" || key == "enable.kraft" && node.is_kraft() && node.image_known)
         && setting.mapped.is_some()
     {
@@ -59,7 +59,7 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
         let finding = at(Code::KL501, setting, message).label("only for Bitnami's image").help(help);
         return Some(finding.severity(Severity::Info));
     }
-    if let Some(node) = owner.node.filter(|n| n.image_known && n.image.family != Family::Wurstmeister)
+    if let Some(node) = owner.node.filter(|n| n.image_known && n.image.family() != Family::Wurstmeister)
         && key == "create.topics"
         && setting.mapped.is_some()
     {
@@ -79,8 +79,8 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
     let Some(near) = near else {
         // Confluent Server has its own keys, and the entrypoint of an unknown image may read any variable.
         let others = owner.node.is_some_and(|n| {
-            let unknown_image = n.image_facts.is_unknown() && n.process.is_some();
-            unknown_image || n.image_facts.has_own_keys
+            let unknown_image = n.image.facts.is_unknown() && n.process.is_some();
+            unknown_image || n.image.facts.has_own_keys
         });
         // An env file often has the variables of applications, too.
         let is_shared =

@@ -281,7 +281,7 @@ fn asked<'m>(cx: &WholeRun<'m>, at: ProcessRef, process: &'m Process) -> Vec<(&'
     let is_bystander =
         process.build.is_none() && (cx.model.node_of(at).is_some() || starts_with_any(image, &SERVERS));
     // Only Confluent Server asks the registry.
-    let is_plain = |node: &Node| node.image_known && node.image.family != Family::ConfluentServer;
+    let is_plain = |node: &Node| node.image_known && node.image.family() != Family::ConfluentServer;
     // Kafka's own converters need no registry.
     let is_for_plain_converter = |name: &str| {
         let converter = name.strip_suffix("_SCHEMA_REGISTRY_URL").filter(|name| name.ends_with("_CONVERTER"));

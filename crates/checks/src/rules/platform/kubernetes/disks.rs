@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 fn of_root(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
     let (node, process) = (cx.node, cx.process_of(cx.node)?);
-    let user = node.image_facts.data?.user;
+    let user = node.image.facts.data?.user;
 
     // A volume of the image inside the disk hides it.
     let visible = dirs.iter().filter(|dir| !matches!(node.keeper(process, dir.path), Keeper::Image));

@@ -41,7 +41,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     };
 
     let place: Span = if let Some(place) = in_variable().or_else(in_script)
-        && cx.node.image_facts.is_kafka()
+        && cx.node.image.facts.is_kafka()
     {
         place
     } else if let Some(id) = known {

@@ -42,7 +42,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// KL128: from 3.2 on, debezium/kafka formats each container with --standalone (debezium/container-images `kafka/3.2`).
 fn by_debezium(controllers: &[&Node]) -> Option<Finding> {
     let is_standalone = |n: &&&Node| {
-        n.image.family == Family::Debezium
+        n.image.family() == Family::Debezium
             && n.versions.within(VersionSet::since((4, 0, 0)))
             && n.entry.as_ref().is_some_and(|e| e.pristine)
     };

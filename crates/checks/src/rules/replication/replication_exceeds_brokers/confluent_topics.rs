@@ -44,7 +44,7 @@ fn too_high(brokers: &Brokers<'_>, node: &Node, setting: &Setting) -> Option<Fin
 }
 
 fn not_set(brokers: &Brokers<'_>, node: &Node) -> Option<Finding> {
-    if node.image.family != Family::ConfluentServer || !node.is_complete() || brokers.count >= 3 {
+    if node.image.family() != Family::ConfluentServer || !node.is_complete() || brokers.count >= 3 {
         return None;
     }
     let is_reporting = node

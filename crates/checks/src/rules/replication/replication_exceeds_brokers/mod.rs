@@ -148,7 +148,7 @@ fn factor<'m>(node: &'m Node, key: &str) -> Option<Number<'m>> {
     }
     // Kafka's sample file sets these factors to 1.
     let found = number(node, key)?;
-    (found.setting.is_some() || !node.image_facts.starts_from_sample).then_some(found)
+    (found.setting.is_some() || !node.image.facts.starts_from_sample).then_some(found)
 }
 
 fn too_high(

@@ -327,7 +327,7 @@ fn given(node: &Node) -> Given {
     let Some(entry) = node.entry.as_deref() else {
         return if node.process.is_none() { Given::Perhaps } else { Given::Likely };
     };
-    let plain = node.image_facts.writes_no_jaas_file;
+    let plain = node.image.facts.writes_no_jaas_file;
     let unmapped = entry.rest.iter().filter_map(|v| Some((v.name.as_str(), v.value.as_ref()?)));
     let mapped = node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| (s.name.as_str(), &s.value));
     let by_option = unmapped.chain(mapped).any(|(name, value)| is_option(name) && may_name_file(value));

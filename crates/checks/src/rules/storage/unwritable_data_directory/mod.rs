@@ -53,7 +53,7 @@ fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
     let process = cx.process_of(node).filter(|s| !s.is_prepared && !s.has_unknown_mount())?;
     let deployment = cx.model.deployment_of(node.process)?;
     let image = cx.model.stock_image(node)?;
-    let contents = node.image_facts.contents(image.as_str(), node.versions)?;
+    let contents = node.image.facts.contents(image.as_str(), node.versions)?;
     if process.user.as_ref().is_some_and(|u| !is_other_user(u)) {
         return None;
     }
@@ -63,7 +63,8 @@ fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
         contents.config.map(|config| config.folder).filter(|path| node.entry.is_some() && is_mounted(path));
     let config = config.map(|path| Dir { path, set: None, setting: None });
     let own_logs = node
-        .image_facts
+        .image
+        .facts
         .java
         .log_folder
         .filter(|path| node.variable("LOG_DIR").is_none() && is_mounted(path))
@@ -102,7 +103,7 @@ fn is_prepared(cx: &OneCluster<'_>, mount: &Mount) -> bool {
 /// A tmpfs at a folder of the image keeps the permissions of that folder, but belongs to root (moby#39466).
 fn tmpfs_of_root(process: &Process, node: &Node, contents: &Contents, mount: &Mount) -> bool {
     let target = mount.path();
-    !node.image_facts.is_in_root_group
+    !node.image.facts.is_in_root_group
         && target != "/tmp"
         && contents.gives_volume(target) == Some(true)
         && !process.switches.gives_tmpfs
@@ -278,7 +279,7 @@ fn if_only_on_host(deployment: &Deployment) -> String {
 
 fn advice(fault: &Fault<'_>, target: &str, source: &str) -> Advice {
     let user = fault.contents.user;
-    let has_data_folder = fault.contents.data.is_some() && fault.node.image_facts.data.is_some();
+    let has_data_folder = fault.contents.data.is_some() && fault.node.image.facts.data.is_some();
 
     Advice::from(match fault.kind {
         Kind::Tmpfs => format!("Set the owner in the tmpfs entry: {target}:uid={user},gid={user}."),

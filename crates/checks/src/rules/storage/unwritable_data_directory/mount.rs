@@ -41,8 +41,8 @@ fn folder_of_root(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> 
     }
 
     let image = process.image.as_ref()?;
-    let known = image::Recognised::of(image, &cx.settings_of_process(process).images);
-    let contents = known.facts.contents(image.as_str(), known.image.versions)?;
+    let known = image::recognise(image, &cx.settings_of_process(process).images);
+    let contents = known.facts.contents(image.as_str(), known.versions)?;
 
     let script = &process.started().script;
     let written = script.commands.iter().filter(|c| !c.delegates).flat_map(|c| &c.writes);
