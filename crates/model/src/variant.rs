@@ -6,7 +6,6 @@ use reading::source::FileId;
 
 /// What a variant is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum VariantKind {
     /// An overlay of Kustomize.
     Overlay,
@@ -22,7 +21,6 @@ pub enum VariantKind {
 
 /// One way to deploy a base, a chart or a playbook.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct Variant {
     /// What it is.
     pub kind: VariantKind,
@@ -47,7 +45,6 @@ impl Variant {
 
 /// All variants, by name.
 #[derive(Debug, Default)]
-#[non_exhaustive]
 pub struct Variants {
     /// Overlays and releases of charts.
     pub made: BTreeMap<String, Variant>,

@@ -40,7 +40,6 @@ impl Value {
 
 /// One effective value that differs.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Change {
     /// The name of the node, client, topic or container.
     pub program: String,
