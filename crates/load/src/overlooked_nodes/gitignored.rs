@@ -1,4 +1,4 @@
-//! The nodes that `.gitignore` hides where git cannot say what it tracks, as in a container without git.
+//! The nodes that git's ignore files hide where git cannot say what it tracks, as in a container without git.
 
 use super::written::SIGNS;
 use crate::discover::unusual_names::is_worth_a_look;

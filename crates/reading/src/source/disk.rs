@@ -1,5 +1,4 @@
-//! [`Files`] on disk. Together with [`super::walk`], which lists folders and reads ignore files, this is the
-//! only module that opens files for reading.
+//! [`Files`] on disk. Apart from ignore files and git's settings, all files are opened for reading here.
 //!
 //! In CI, the input may come from strangers. Links that lead out of the roots, pipes, devices and huge files
 //! are therefore rejected before they are opened.
@@ -7,33 +6,16 @@
 use super::roots::{Allowed, DiskFiles, read_error};
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
+use std::sync::PoisonError;
 use std::sync::atomic::Ordering;
-use std::sync::{Arc, PoisonError};
 
 use super::discovery::{self, Candidate};
 use super::fs;
 use super::names::local;
 use super::native;
 use super::search::Search;
-use super::{Files, Kind, ReadError, SIZE_LIMIT, ignore, path};
+use super::{Files, Kind, ReadError, SIZE_LIMIT, path};
 use crate::sort::Order as _;
-
-impl DiskFiles {
-    /// git's ignore files in `folder`, which is a real path.
-    pub(super) fn ignore_files(&self, folder: &str) -> Arc<ignore::Folder> {
-        let mut known = self.ignores.lock().unwrap_or_else(PoisonError::into_inner);
-        let read = || Arc::new(self.read_ignore_files(Path::new(folder)));
-        Arc::clone(known.entry(folder.to_owned()).or_insert_with(read))
-    }
-
-    fn read_ignore_files(&self, folder: &Path) -> ignore::Folder {
-        let is_tree = fs::exists(folder.join(".git"));
-        let names: &[&str] = if is_tree { &[".git/info/exclude", ".gitignore"] } else { &[".gitignore"] };
-        let read = |name| fs::read(folder.join(name)).unwrap_or_default();
-        let patterns = names.iter().flat_map(|name| ignore::patterns(&read(name))).collect();
-        ignore::Folder { patterns, is_top: is_tree || self.roots.iter().any(|root| root == folder) }
-    }
-}
 
 /// The real path of the nearest existing folder above `name`, and the rest of the path.
 fn true_start(name: &str) -> Option<(PathBuf, &str)> {
@@ -110,8 +92,8 @@ impl Files for DiskFiles {
             return false;
         };
         let real = path::child(&native::from_system(&real), rest);
-        let look = |folder: &str| self.ignore_files(folder);
-        ignore::is_ignored(&real, self.ignored_root_of(&real), look) && !self.tracked.has(&real)
+        let rules = self.rules_for(&real, self.ignored_root_of(&real));
+        rules.git_hides(&real) && !self.tracked.has(&real, rules.case())
     }
 
     fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {

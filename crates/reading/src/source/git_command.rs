@@ -70,6 +70,11 @@ pub(super) fn line(text: &[u8]) -> String {
     String::from_utf8_lossy(text).trim_end_matches(['\n', '\r']).to_owned()
 }
 
+/// Whether git reads this value of a setting as `true`.
+pub(super) fn is_true(value: &str) -> bool {
+    matches!(value.to_lowercase().as_str(), "true" | "yes" | "on" | "1")
+}
+
 /// For `a/b/c`: `a`, `a/b` and `a/b/c`, each with the rest.
 pub(super) fn prefixes(path: &str) -> impl Iterator<Item = (&str, &str)> {
     let ends = path.match_indices('/').map(|(i, _)| i).chain([path.len()]);

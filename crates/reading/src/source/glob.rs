@@ -36,9 +36,9 @@ impl Glob {
     /// Does it match this very file or folder?
     pub(super) fn fits(&self, path: &str, is_dir: bool) -> bool {
         if self.ignores_case {
-            return fits(&self.pattern, &path.to_lowercase(), is_dir);
+            return fits(&self.pattern, &path.to_lowercase(), is_dir, Case::Sensitive);
         }
-        fits(&self.pattern, path, is_dir)
+        fits(&self.pattern, path, is_dir, Case::Sensitive)
     }
 
     /// Does it match the file at `path`, or a folder that contains it? Absolute paths and paths that lead
@@ -95,22 +95,13 @@ fn class(rest: &mut Chars<'_>) -> Result<(), String> {
 }
 
 /// Does `pattern` match this file or folder itself? `path` is relative to the folder of the pattern.
-pub(super) fn fits(pattern: &Pattern, path: &str, is_dir: bool) -> bool {
-    fits_named(pattern, path, name_start(path), is_dir)
-}
-
-/// Where the file name in a path starts, unless the whole path is a name.
-pub(super) fn name_start(path: &str) -> Option<usize> {
-    path.rfind('/').map(|slash| slash + 1)
-}
-
-/// Like [`fits`], for a path whose file name starts at `name`.
-pub(super) fn fits_named(pattern: &Pattern, path: &str, name: Option<usize>, is_dir: bool) -> bool {
+pub(super) fn fits(pattern: &Pattern, path: &str, is_dir: bool, case: Case) -> bool {
+    let name_start = memchr::memrchr(b'/', path.as_bytes()).map(|slash| slash + 1);
     pattern.matches_repo_relative_path(
         path.into(),
-        name,
+        name_start,
         Some(is_dir),
-        Case::Sensitive,
+        case,
         Mode::NO_MATCH_SLASH_LITERAL,
     )
 }

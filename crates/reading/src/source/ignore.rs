@@ -1,18 +1,30 @@
-//! Does git ignore a file? This is for files that do not exist; discovery skips the others (see
-//! [`super::walk`]).
+//! Decides what the patterns of ignore files say about a path. [`super::ignore_files`] reads them from the disk.
 
 use std::sync::Arc;
 
 use gix_glob::Pattern;
+use gix_glob::pattern::Case;
 
 use super::{glob, path};
 
-/// git's ignore files of one folder.
+/// The ignore files of one folder. In each list, the last matching pattern decides.
 #[derive(Debug, Default)]
 pub(super) struct Folder {
-    pub(super) patterns: Vec<Pattern>,
-    /// The top of the work tree: folders above it do not count.
-    pub(super) is_top: bool,
+    pub(super) path: String,
+    /// From `.ignore`.
+    pub(super) own: Vec<Pattern>,
+    /// From `.gitignore`. At the top of a work tree, those of the user's global file and of `info/exclude` come first.
+    pub(super) git: Vec<Pattern>,
+    /// Set at the top of a work tree: how git compares names in it.
+    pub(super) work_tree: Option<Case>,
+}
+
+impl Folder {
+    /// The part of a path that is below this folder. `None` for the folder itself and for those above it.
+    fn below<'p>(&self, path: &'p str) -> Option<&'p str> {
+        let rest = path.get(self.path.len()..)?;
+        Some(rest.trim_start_matches('/')).filter(|rest| !rest.is_empty())
+    }
 }
 
 /// A folder that the user has named although git ignores it (see [`super::named_folders`]).
@@ -25,13 +37,13 @@ pub(super) struct IgnoredRoot {
 }
 
 impl IgnoredRoot {
-    /// Removes the patterns that hide all of its files from those of the ignore files in `above`.
-    pub(super) fn remove_catch_all(&self, patterns: &mut Vec<Pattern>, above: &str) {
-        if !self.is_all_hidden || !path::is_below(&self.folder, above) {
-            return;
+    /// Whether a `pattern` of the folder `above` hides all files of this root, and so does not count.
+    fn overrules(&self, pattern: &Pattern, above: &str, case: Case) -> bool {
+        if !self.is_all_hidden || pattern.is_negative() || !path::is_below(&self.folder, above) {
+            return false;
         }
         let any_file = path::relative(&path::child(&self.folder, ANY_NAME), above);
-        patterns.retain(|pattern| pattern.is_negative() || !glob::fits(pattern, &any_file, false));
+        glob::fits(pattern, &any_file, false, case)
     }
 }
 
@@ -43,52 +55,89 @@ pub(super) fn patterns(bytes: &[u8]) -> Vec<Pattern> {
     gix_ignore::parse(bytes, false).map(|(pattern, _, _)| pattern).collect()
 }
 
-/// True to skip the file or folder `path`, false to keep it. The last matching pattern decides.
-pub(super) fn verdict(patterns: &[Pattern], path: &str, is_dir: bool) -> Option<bool> {
-    if patterns.is_empty() {
-        return None;
-    }
-    let name = glob::name_start(path);
-    patterns.iter().rev().find(|p| glob::fits_named(p, path, name, is_dir)).map(|p| !p.is_negative())
+/// What the ignore files say about a file or folder.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Ignored {
+    No,
+    /// By one of git's files.
+    UnlessTracked,
+    /// By `.ignore`.
+    Always,
 }
 
-/// Whether git ignores `file`, or a folder that contains it. `look` reads the ignore files of a folder.
-///
-/// What hides all of `ignored_root` does not count.
-pub(super) fn is_ignored(
-    file: &str,
-    ignored_root: Option<&IgnoredRoot>,
-    mut look: impl FnMut(&str) -> Arc<Folder>,
-) -> bool {
-    // From the file's folder up to the top, each with the offset where paths below it start.
-    let mut folders: Vec<(usize, Arc<Folder>)> = Vec::new();
-    let mut folder = path::parent(file);
-    loop {
-        let mut rules = look(folder);
-        if let Some(root) = ignored_root {
-            let mut patterns = rules.patterns.clone();
-            root.remove_catch_all(&mut patterns, folder);
-            rules = Arc::new(Folder { patterns, is_top: rules.is_top });
+/// The ignore files of a folder and of those above it.
+#[derive(Clone)]
+pub(super) struct Rules<'r> {
+    /// The outermost comes first.
+    folders: Vec<Arc<Folder>>,
+    ignored_root: Option<&'r IgnoredRoot>,
+}
+
+impl<'r> Rules<'r> {
+    /// Takes folders from `upwards` until one is the top of a work tree.
+    pub(super) fn new(
+        upwards: impl Iterator<Item = Arc<Folder>>,
+        ignored_root: Option<&'r IgnoredRoot>,
+    ) -> Rules<'r> {
+        let mut folders = Vec::new();
+        for folder in upwards {
+            let is_top = folder.work_tree.is_some();
+            folders.push(folder);
+            if is_top {
+                break;
+            }
         }
-        let is_last = rules.is_top || folder == path::root(folder);
-        folders.push((folder.len() + usize::from(!folder.is_empty() && !folder.ends_with('/')), rules));
-        if is_last {
-            break;
-        }
-        folder = path::parent(folder);
+        folders.reverse();
+        Rules { folders, ignored_root }
     }
-    // Everything in an ignored folder is ignored, whatever its own patterns say.
-    (0..folders.len()).rev().any(|depth| {
-        let end = depth.checked_sub(1).and_then(|below| folders.get(below)).map(|f| f.0 - 1);
-        let entry = file.get(..end.unwrap_or(file.len())).unwrap_or_default();
-        if ignored_root.is_some_and(|root| path::is_below(&root.folder, entry)) {
-            return false;
-        }
-        let said = folders.iter().skip(depth).find_map(|(start, rules)| {
-            verdict(&rules.patterns, entry.get(*start..).unwrap_or_default(), end.is_some())
+
+    /// Adds the ignore files of a folder below all others.
+    pub(super) fn enter(&mut self, folder: Arc<Folder>) {
+        self.folders.push(folder);
+    }
+
+    /// How git compares names in the innermost work tree.
+    pub(super) fn case(&self) -> Case {
+        self.folders.iter().rev().find_map(|folder| folder.work_tree).unwrap_or_default()
+    }
+
+    /// What the patterns say about this very file or folder. The nearest match decides, and `.ignore` takes precedence over git's files.
+    pub(super) fn judge(&self, path: &str, is_dir: bool) -> Ignored {
+        let own_match = self.folders.iter().rev().find_map(|folder| {
+            let below = folder.below(path)?;
+            folder.own.iter().rfind(|pattern| glob::fits(pattern, below, is_dir, Case::Sensitive))
         });
-        said == Some(true)
-    })
+        match own_match {
+            Some(pattern) if !pattern.is_negative() => Ignored::Always,
+            None if self.git_matches(path, is_dir) => Ignored::UnlessTracked,
+            _ => Ignored::No,
+        }
+    }
+
+    /// Whether git's patterns hide `file`, or a folder that contains it. The ignored root and the folders above it do not count.
+    pub(super) fn git_hides(&self, file: &str) -> bool {
+        let is_named = |path: &str| self.ignored_root.is_some_and(|root| path::is_below(&root.folder, path));
+        path::upwards(file).any(|path| !is_named(path) && self.git_matches(path, path != file))
+    }
+
+    fn git_matches(&self, path: &str, is_dir: bool) -> bool {
+        let case = self.case();
+        for folder in self.folders.iter().rev() {
+            let Some(below) = folder.below(path) else { continue };
+            let applies = |pattern: &&Pattern| {
+                glob::fits(pattern, below, is_dir, case)
+                    && !self.ignored_root.is_some_and(|root| root.overrules(pattern, &folder.path, case))
+            };
+            if let Some(pattern) = folder.git.iter().rfind(applies) {
+                return !pattern.is_negative();
+            }
+            // A submodule has its own patterns.
+            if folder.work_tree.is_some() {
+                break;
+            }
+        }
+        false
+    }
 }
 
 #[cfg(test)]

@@ -16,8 +16,10 @@ pub mod fs;
 mod generated;
 mod git;
 mod git_command;
+mod git_config;
 mod glob;
 mod ignore;
+mod ignore_files;
 mod memory;
 mod named_folders;
 mod names;
@@ -40,6 +42,7 @@ use std::fmt;
 use std::ops::Range;
 use std::sync::{Arc, LazyLock, OnceLock};
 
+use gix_glob::pattern::Case;
 use memchr::memmem::Finder;
 
 pub use content::{Content, Utf16};
@@ -219,9 +222,10 @@ pub fn has_ignore_pattern<F: Files + ?Sized>(files: &F, path: &str) -> bool {
     let look = |folder: &str| {
         let bytes = files.read(&path::child(folder, ".gitignore")).unwrap_or_default();
         let is_top = matches!(files.kind(&path::child(folder, ".git")), Kind::Directory | Kind::File);
-        Arc::new(ignore::Folder { patterns: ignore::patterns(&bytes), is_top })
+        let (git, work_tree) = (ignore::patterns(&bytes), is_top.then_some(Case::Sensitive));
+        Arc::new(ignore::Folder { path: folder.to_owned(), git, work_tree, own: Vec::new() })
     };
-    !path.starts_with("..") && ignore::is_ignored(&path, None, look)
+    !path.starts_with("..") && ignore::Rules::new(path::folders_above(&path).map(look), None).git_hides(&path)
 }
 
 /// One file that was read.

@@ -8,7 +8,7 @@ use std::ops::ControlFlow;
 use super::ignore::{self, IgnoredRoot};
 use super::names::local;
 use super::roots::DiskFiles;
-use super::walk::{self, Entry};
+use super::walk::Entry;
 use super::{fs, native, path};
 
 impl DiskFiles {
@@ -27,7 +27,7 @@ impl DiskFiles {
         }
         let folder = native::from_system(&fs::canonicalize(local(name)).ok()?);
         let new_file = path::child(&folder, ignore::ANY_NAME);
-        if !ignore::is_ignored(&new_file, None, |above| self.ignore_files(above)) {
+        if !self.rules_for(&new_file, None).git_hides(&new_file) {
             return None;
         }
 
@@ -44,7 +44,7 @@ impl DiskFiles {
         let visit = |entry: Entry<'_>| is_found.set(is_found.get() || is_chosen(&entry));
         let until_found =
             |_: &str, _| if is_found.get() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) };
-        walk::walk(folder, None, &self.tracked, |_, _| false, visit, until_found, |_, _| {});
+        self.walker(None).walk(folder, |_, _| false, visit, until_found, |_, _| {});
         is_found.get()
     }
 }

@@ -8,12 +8,14 @@ use super::excluded::Excluded;
 use super::failures::{Failures, Unreadable};
 use super::files_by_name::FilesByName;
 use super::fs::{self, FileType};
+use super::ignore::{IgnoredRoot, Rules};
+use super::ignore_files::IgnoreFiles;
 use super::names::local;
 use super::opened::Opened;
 use super::tracked::Tracked;
 use super::untracked::Untracked;
-use super::walk::Listing;
-use super::{Candidate, Kind, ReadError, ignore, native, path};
+use super::walk::{Listing, Walker};
+use super::{Candidate, Kind, ReadError, native, path};
 use crate::hash::HashMap;
 
 /// The disk, within the roots of this run.
@@ -27,13 +29,12 @@ pub struct DiskFiles {
     pub(super) discovered: Mutex<HashMap<String, Discovered>>,
     /// Links that discovery found, and their targets, if those were found as well.
     pub(super) links: Mutex<HashMap<String, String>>,
-    /// git's ignore files, by the real path of their folder.
-    pub(super) ignores: Mutex<HashMap<String, Arc<ignore::Folder>>>,
+    pub(super) ignore_files: IgnoreFiles,
     pub(super) tracked: Tracked,
     /// The paths that the user wants checked.
     pub(super) named: Vec<String>,
     /// The folders among them that git ignores.
-    pub(super) ignored_roots: OnceLock<Vec<ignore::IgnoredRoot>>,
+    pub(super) ignored_roots: OnceLock<Vec<IgnoredRoot>>,
     /// The number of files read.
     pub(super) reads: Arc<AtomicUsize>,
     pub(super) opened: Opened,
@@ -81,7 +82,7 @@ impl DiskFiles {
             by_name: Mutex::default(),
             discovered: Mutex::default(),
             links: Mutex::default(),
-            ignores: Mutex::default(),
+            ignore_files: IgnoreFiles::default(),
             tracked: Tracked::default(),
             named: paths.iter().map(|name| name.as_ref().to_owned()).collect(),
             ignored_roots: OnceLock::new(),
@@ -192,6 +193,19 @@ impl DiskFiles {
     pub(super) fn skips(&self, root: &str, name: &str, is_dir: bool) -> bool {
         self.excluded.matches(root, name, is_dir)
             || self.untracked.as_ref().is_some_and(|untracked| untracked.skips(root, name, is_dir))
+    }
+
+    /// The ignore files that apply to the file at this real path: those up to the top of its work tree, or else up to the nearest root.
+    pub(super) fn rules_for<'r>(&self, real: &str, ignored_root: Option<&'r IgnoredRoot>) -> Rules<'r> {
+        let is_root = |folder: &&str| self.roots.iter().any(|root| root == folder);
+        let root = path::folders_above(real).find(is_root).unwrap_or_default();
+        let folders = path::folders_above(real).take_while(|folder| folder.len() >= root.len());
+        Rules::new(folders.map(|folder| self.ignore_files.of(Path::new(folder))), ignored_root)
+    }
+
+    /// A walker for which the patterns that hide all of `ignored_root` do not count.
+    pub(super) fn walker<'d>(&'d self, ignored_root: Option<&'d IgnoredRoot>) -> Walker<'d> {
+        Walker { ignore_files: &self.ignore_files, tracked: &self.tracked, ignored_root }
     }
 
     /// Did discovery list this folder?

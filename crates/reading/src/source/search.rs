@@ -93,7 +93,7 @@ impl<'d> Search<'d> {
             ControlFlow::Continue(())
         };
         let excluded = |path: &str, is_dir| disk.skips(root, path, is_dir);
-        walk::walk(root, ignored_root, &disk.tracked, excluded, visit, listed, |folder, e| {
+        disk.walker(ignored_root).walk(root, excluded, visit, listed, |folder, e| {
             unreadable.push((folder.to_owned(), read_error(&e)))
         });
         unreadable.iter().for_each(|(folder, why)| disk.failures.add(folder, why));
@@ -171,14 +171,6 @@ fn name_skipped(disk: &DiskFiles, root: &str, entry: &Entry<'_>, failed: &mut Ve
     } else if entry.kind.is_dir() && entry.is_undecided {
         let excluded = |path: &str, is_dir| disk.skips(root, path, is_dir);
         let visit = |below: Entry<'_>| name_skipped(disk, root, &below, failed);
-        walk::walk(
-            entry.path,
-            None,
-            &disk.tracked,
-            excluded,
-            visit,
-            |_, _| ControlFlow::Continue(()),
-            |_, _| {},
-        );
+        disk.walker(None).walk(entry.path, excluded, visit, |_, _| ControlFlow::Continue(()), |_, _| {});
     }
 }

@@ -1,14 +1,17 @@
-//! The files that git tracks. They are the user's, whatever `.gitignore` says.
+//! The files that git tracks. They are the user's, whatever its ignore files say.
 //!
 //! git is asked once for each work tree, and only after a pattern has matched. Without an answer, nothing counts as tracked,
 //! and discovery names the files that it has skipped.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+
+use gix_glob::pattern::Case;
 
 use super::git_command::{command, output, records};
 use super::names::local;
 use super::{ReadError, fs, path};
 use crate::hash::HashMap;
+use crate::sort::distinct;
 
 /// The index of the work tree around each folder that was asked for.
 #[derive(Debug, Default)]
@@ -19,6 +22,8 @@ struct Index {
     top: String,
     /// They start at the top, and are sorted.
     files: Vec<String>,
+    /// The same in lower case, for `core.ignoreCase`.
+    folded: OnceLock<Vec<String>>,
     /// git is missing, or refuses the repository.
     has_failed: bool,
 }
@@ -32,10 +37,15 @@ pub fn may_be_tracked() -> ReadError {
 
 impl Tracked {
     /// Does git track the file at this real path, or anything in this folder?
-    pub(super) fn has(&self, real: &str) -> bool {
+    pub(super) fn has(&self, real: &str, case: Case) -> bool {
         let index = self.index_around(path::parent(real));
         let Some(below) = real.strip_prefix(&index.top) else { return false };
-        path::all_below(&index.files, below.trim_start_matches('/')).next().is_some()
+        let below = below.trim_start_matches('/');
+        if case == Case::Sensitive {
+            return path::all_below(&index.files, below).next().is_some();
+        }
+        let fold = || distinct(index.files.iter().map(|file| file.to_ascii_lowercase()));
+        path::all_below(index.folded.get_or_init(fold), &below.to_ascii_lowercase()).next().is_some()
     }
 
     /// Is this real path in a work tree about which git gives no answer?
@@ -70,6 +80,6 @@ impl Index {
         let Ok(list) = output(git, &["ls-files", "-z"]) else {
             return Index { has_failed: true, ..Index::default() };
         };
-        Index { top: top.to_owned(), files: records(&list).map(str::to_owned).collect(), has_failed: false }
+        Index { top: top.to_owned(), files: records(&list).map(str::to_owned).collect(), ..Index::default() }
     }
 }

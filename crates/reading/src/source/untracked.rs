@@ -40,7 +40,7 @@ impl Untracked {
         (covers(&self.skipped, &whole) || has_any_below(&self.skipped, &whole)) && !fs::exists(&whole)
     }
 
-    /// Does discovery skip this entry below `root`? git knows more ignore files than discovery, such as the user's own.
+    /// Does discovery skip this entry below `root`? A file that git ignores is skipped even if `.ignore` spares it.
     pub(super) fn skips(&self, root: &str, name: &str, is_dir: bool) -> bool {
         let whole = self.whole(name);
         covers(&self.new, &whole) || (!is_dir && covers(&self.ignored, &whole) && !self.ignores_all_of(root))

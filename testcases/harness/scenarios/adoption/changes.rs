@@ -12,6 +12,7 @@ use crate::harness::support::{Complaints, case};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("changes: another spelling or place is no change", no_change),
+    ("changes: the same duration in another unit is no change", same_duration),
     ("changes: controllers restart first", rolling),
     ("changes: nodes come and go", come_and_go),
     ("changes: when stopping all nodes helps", full_stop),
@@ -92,6 +93,20 @@ fn unnamed_project(c: &mut Complaints) {
     let ran = run::run(&folder, &["changes"]);
     c.equal("exit code", &1, &ran.code);
     c.has(&ran.out, &["KL952", "changes-shop_", "Verdict: manual steps first"]);
+}
+
+fn same_duration(c: &mut Complaints) {
+    let folder = empty("changes-same-duration");
+    let compose = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n    stop_grace_period: 90s\n";
+    run::write(&folder, "compose.yml", compose);
+    git(&folder, &["init", "--quiet"]);
+    commit(&folder);
+    for (duration, is_same) in [("1m30s", true), ("90000ms", true), ("1m29s1000ms", true), ("90001ms", false)]
+    {
+        run::write(&folder, "compose.yml", compose.replace("90s", duration));
+        let plan = run::run(&folder, &["changes"]).out;
+        c.check(plan.contains("Verdict: nothing to do") == is_same, || format!("{duration}: {plan}"));
+    }
 }
 
 fn rolling(c: &mut Complaints) {

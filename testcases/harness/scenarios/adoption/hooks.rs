@@ -98,7 +98,6 @@ fn untracked_copy(c: &mut Complaints) {
     c.equal("from a folder below", &String::new(), &told(&folder.join("vm1"), &["--tracked", ".."]));
     c.equal("by its whole path", &String::new(), &told(&folder, &["--tracked", folder.to_str().unwrap()]));
 
-    // Only git knows this ignore file.
     write(&folder, ".git/own-ignores", "vm4/\n");
     git(&folder, &["config", "core.excludesFile", ".git/own-ignores"]);
     c.equal("ignored by the user", &[0, 0], &exit_codes(&folder));

@@ -14,6 +14,7 @@ mod further_parties;
 mod handlers;
 pub(super) mod hooks;
 mod hosts;
+mod ignore_rules;
 mod ignored_env_file;
 mod line_ends;
 mod nested_settings;
@@ -64,6 +65,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
         releases::TESTS,
         sparse::TESTS,
         tracked::TESTS,
+        ignore_rules::TESTS,
         hosts::TESTS,
         line_ends::TESTS,
         operators::TESTS,

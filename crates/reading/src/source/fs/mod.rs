@@ -27,6 +27,14 @@ pub fn is_file(path: impl AsRef<Path>) -> bool {
     metadata(path).is_ok_and(|found| found.file_type().is_file())
 }
 
+/// The bytes of a regular file. Empty if it is anything else, too large or unreadable.
+pub(super) fn read_regular(path: &Path) -> Vec<u8> {
+    match metadata(path) {
+        Ok(file) if file.is_file() && file.len() <= super::SIZE_LIMIT => read(path).unwrap_or_default(),
+        _ => Vec::new(),
+    }
+}
+
 /// The same for two paths that lead to one file, through whatever links.
 pub fn identity(path: &str) -> Option<String> {
     #[cfg(unix)]

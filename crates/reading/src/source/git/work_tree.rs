@@ -8,7 +8,7 @@ use super::objects::CatFile;
 use super::tree::{Listed, Repository, Tree};
 use crate::hash::{HashMap, HashSet};
 use crate::sort::Order as _;
-use crate::source::git_command::{command, line, output, prefixes, records};
+use crate::source::git_command::{command, is_true, line, output, prefixes, records};
 use crate::source::path;
 
 /// Lists the untracked files and whole folders that git does not ignore.
@@ -146,7 +146,7 @@ impl WorkTree {
 
     fn has_autocrlf(&self) -> bool {
         let value = line(&self.git(&["config", "--get", "core.autocrlf"]).unwrap_or_default());
-        matches!(value.to_lowercase().as_str(), "true" | "yes" | "on" | "1" | "input")
+        is_true(&value) || value.eq_ignore_ascii_case("input")
     }
 
     /// The content of a file in the index, if it differs from that in the last commit.
