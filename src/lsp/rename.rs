@@ -6,6 +6,7 @@ use super::cursor::Cursor;
 use crate::fix;
 use engine::cluster::Node;
 use engine::diagnostic::{Diagnostic, Edit, Severity};
+use engine::kafka::address;
 use engine::kafka::listener::Listener;
 use engine::kafka::voter::Voter;
 use engine::report::Report;
@@ -166,7 +167,7 @@ fn listeners<'s>(cluster: &[&'s Node], old: &str, new: &str) -> Result<Vec<Slice
 
 /// Every name of a listener in the settings of `node`, and its place.
 fn names(node: &Node) -> Vec<(&str, Slice<'_>)> {
-    let named = |l: Listener<'_>| l.entry.as_str().find("://").unwrap_or(0);
+    let named = |l: Listener<'_>| address::split_scheme(l.entry.as_str()).map_or(0, |(name, _)| name.len());
     let mut out = Vec::new();
     for (_, listeners) in [node.listeners(), node.advertised()].into_iter().flatten() {
         out.extend(listeners.iter().map(|l| (l.name, l.entry.range(0..named(l)))));

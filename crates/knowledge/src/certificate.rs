@@ -4,6 +4,7 @@
 
 use reading::source::path;
 use reading::text::Text;
+use reading::wildcard;
 use std::net::IpAddr;
 
 /// The names in a certificate.
@@ -47,10 +48,7 @@ impl Names {
 /// `*` stands for letters within one part of the name.
 fn matches(name: &str, host: &str) -> bool {
     let (name, host) = (name.to_lowercase(), host.to_lowercase());
-    let fits = |(pattern, part): (&str, &str)| match pattern.split_once('*') {
-        Some((start, end)) => part.strip_prefix(start).is_some_and(|rest| rest.ends_with(end)),
-        None => pattern == part,
-    };
+    let fits = |(pattern, part)| wildcard::matches(pattern, '*', part);
     name.split('.').count() == host.split('.').count() && name.split('.').zip(host.split('.')).all(fits)
 }
 

@@ -16,3 +16,4 @@ pub mod script;
 pub mod secret;
 pub mod spelling;
 pub mod strimzi;
+pub mod version_number;

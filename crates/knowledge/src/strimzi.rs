@@ -2,6 +2,8 @@
 //!
 //! Source: `kafka-versions.yaml` and `CHANGELOG.md` at each tag of strimzi/strimzi-kafka-operator.
 
+use crate::version_number;
+
 /// The label with which a pool, a topic or a user names its cluster.
 pub const CLUSTER_LABEL: &str = "strimzi.io/cluster";
 
@@ -60,7 +62,8 @@ pub fn concerns_controllers(key: &str) -> bool {
 
 /// `[1, 3, 0]` for `1.3.0` and `1.3.0-rc1`.
 fn numbers(name: &str) -> Option<[u32; 3]> {
-    let mut parts = name.split(['.', '-']).map(|part| part.parse().ok());
+    let name = name.replace('-', ".");
+    let mut parts = version_number::parts(&name);
     Some([parts.next()??, parts.next()??, parts.next()??])
 }
 

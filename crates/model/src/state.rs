@@ -44,7 +44,8 @@ impl Node {
 
 /// One spelling for a list of listeners. `None` if it names no host, and so would fit any node.
 pub fn address_of(listeners: &str) -> Option<String> {
-    let mut hosts = listeners.split(',').filter_map(|one| Some(one.split_once("://")?.1.rsplit_once(':')?.0));
+    let mut hosts =
+        listeners.split(',').filter_map(|one| Some(address::split_scheme(one)?.1.rsplit_once(':')?.0));
     let names_host = hosts.any(|host| !host.is_empty() && !address::is_wildcard(host));
     names_host.then(|| normalise("listeners", listeners).to_lowercase())
 }

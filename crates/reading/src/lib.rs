@@ -33,5 +33,6 @@ pub mod source;
 pub mod state;
 pub mod text;
 pub mod toml;
+pub mod wildcard;
 pub mod words;
 pub mod yaml;

@@ -14,6 +14,7 @@ use super::summary::{Checklist, Depth, Grade, Summary};
 use crate::names::{Names, OTHER_CLIENTS};
 use crate::output::text::{Audience, tamed};
 use engine::diagnostic::{Severity, mask};
+use engine::kafka::address;
 use engine::report::{Client, Cluster, Connection, Node, Report};
 use reading::hash::{HashMap, HashSet};
 use reading::sort::{Order as _, distinct};
@@ -224,7 +225,7 @@ fn of_node(node: &Node, title: &str, has_hosts: bool, views: &Views<'_>) -> Card
     let advertised = value("advertised.listeners").unwrap_or_default();
     let protocols = value("listener.security.protocol.map").unwrap_or_default();
     let listeners = node.listeners.iter().flatten().map(|listener| {
-        let (name, address) = listener.split_once("://").unwrap_or((listener, ""));
+        let (name, address) = address::split_scheme(listener).unwrap_or((listener, ""));
         let protocol = entry(&protocols, name, ":").filter(|protocol| *protocol != name);
         let protocol = protocol.map(|protocol| format!(" ({protocol})")).unwrap_or_default();
         let address = entry(&advertised, name, "://").unwrap_or(address);

@@ -35,6 +35,9 @@ pub(super) fn trials() -> Vec<Trial> {
             let with_settings = ["source/", "cli/", "config/", "input/", "paths.rs"];
             only(&["fs::read", "fs::File", "fs::metadata", "fs::canonicalize"], &with_settings, c);
         }),
+        trial("invariants::only git's ignore files and settings are read outside the roots", |c| {
+            only(&["read_regular"], &["source/fs/", "source/git_config.rs", "source/ignore_files.rs"], c);
+        }),
         trial("invariants::only cli writes", |c| {
             only(&["fs::write", "fs::rename", "OpenOptions"], &["cli/"], c)
         }),

@@ -15,6 +15,7 @@ use super::tools::ToolPaths;
 use super::variable::plain;
 use super::wurstmeister::property;
 use crate::kafka::version::{Named, VersionSet};
+use crate::version_number;
 use reading::text::Text;
 
 pub(super) const KAFKA: Facts = Facts {
@@ -155,8 +156,7 @@ fn configure(s: &mut Start<'_>, runs_kraft: Option<bool>) {
 
 /// The tag has Debezium's version.
 fn release(image: &Reference<'_>) -> Option<Named> {
-    let mut numbers = image.version().split('.').map(|n| n.parse::<u32>().ok());
-    let kafka = match (numbers.next()??, numbers.next()??) {
+    let kafka = match version_number::major_minor(image.version())? {
         (0, _) | (1, 0..=7) => return Some(Named::early()),
         (1, _) | (2, 0..=6) => "3.0..3.7",
         (2, _) => "3.7",

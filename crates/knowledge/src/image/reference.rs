@@ -3,6 +3,7 @@
 use super::IMAGES;
 use crate::kafka::newer::NewerRelease;
 use crate::kafka::version::{Named, VersionSet};
+use crate::version_number;
 use reading::source::path;
 use reading::text::{HOLE, Holes as _};
 
@@ -85,7 +86,7 @@ impl<'r> Reference<'r> {
         if rest.starts_with(HOLE) {
             return Vec::new();
         }
-        tag.get(..end).unwrap_or("").split('.').map_while(|n| n.parse().ok()).collect()
+        version_number::leading_numbers(tag.get(..end).unwrap_or(""))
     }
 }
 

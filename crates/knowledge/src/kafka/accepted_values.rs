@@ -4,6 +4,7 @@
 use super::catalog::{self, Def, RELEASES, Scope, Type};
 use super::version::VersionSet;
 use super::{class, duration, java};
+use crate::version_number::major_minor;
 
 /// How the releases judge a value.
 #[derive(Debug, Default)]
@@ -342,7 +343,7 @@ pub fn version_rank(def: &Def, value: &str) -> Option<usize> {
 
     let newest =
         63_u32.checked_sub(def.releases.leading_zeros()).and_then(|index| RELEASES.get(index as usize));
-    let released = || minor(version) <= newest.and_then(|release| minor(release));
+    let released = || major_minor(version) <= newest.and_then(|release| major_minor(release));
     let elements = def.validator.get().trim_start_matches('[').trim_end_matches(']').split(", ");
     let mut found = None;
     for (rank, element) in elements.enumerate() {
@@ -353,12 +354,6 @@ pub fn version_rank(def: &Def, value: &str) -> Option<usize> {
         }
     }
     found
-}
-
-/// `3.9.1` and `3.9` as (3, 9).
-fn minor(version: &str) -> Option<(u32, u32)> {
-    let mut numbers = version.split('.').map(|number| number.parse().ok());
-    Some((numbers.next()??, numbers.next()??))
 }
 
 #[cfg(test)]

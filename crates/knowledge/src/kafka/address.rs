@@ -69,9 +69,19 @@ pub fn host_port(text: Slice<'_>) -> Option<HostPort<'_>> {
     Some(HostPort { host, port, skipped })
 }
 
+/// Splits a URL or a listener at its first `://`, into the scheme or name and the rest.
+pub fn split_scheme(address: &str) -> Option<(&str, &str)> {
+    address.split_once("://")
+}
+
+/// What follows the first `://`, or all of `address` if it has no scheme.
+pub fn without_scheme(address: &str) -> &str {
+    split_scheme(address).map_or(address, |(_, rest)| rest)
+}
+
 /// The host in `host`, `host:port` or `scheme://[host]:port`, whether it is valid or not.
 pub fn host_of(address: &str) -> &str {
-    let address = address.split_once("://").map_or(address, |(_, rest)| rest);
+    let address = without_scheme(address);
     address.rsplit_once(':').map_or(address, |(host, _)| host).trim_matches(['[', ']'])
 }
 

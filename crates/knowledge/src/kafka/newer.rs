@@ -3,6 +3,7 @@
 use std::fmt;
 
 use super::version::{CONFLUENT_AHEAD, Release, VersionSet, stand_in_for};
+use crate::version_number;
 
 /// A release that the catalog does not have yet.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,9 +20,13 @@ pub struct NewerRelease {
 impl NewerRelease {
     /// Parses one of Kafka's own numbers: `4.5`, `5.0.0`, or a new patch of a known series.
     pub fn parse(number: &str) -> Option<NewerRelease> {
-        let mut numbers = number.split('.').map(str::parse::<u32>);
-        let (major, minor) = (numbers.next()?.ok()?, numbers.next().unwrap_or(Ok(0)).ok()?);
-        let patch = numbers.next().transpose().ok().filter(|_| numbers.next().is_none())?;
+        let numbers: Vec<u32> = version_number::parts(number).collect::<Option<_>>()?;
+        let (major, minor, patch) = match *numbers {
+            [major] => (major, 0, None),
+            [major, minor] => (major, minor, None),
+            [major, minor, patch] => (major, minor, Some(patch)),
+            _ => return None,
+        };
 
         if let Some(judged_as) = stand_in_for(major, minor) {
             return Some(NewerRelease { major, minor, patch, judged_as });
@@ -34,9 +39,8 @@ impl NewerRelease {
 
     /// Parses the version of a Confluent Platform, whose patch number says nothing about Kafka's.
     pub fn parse_confluent(number: &str) -> Option<NewerRelease> {
-        let mut numbers = number.split('.');
-        let major = numbers.next()?.parse::<u32>().ok()?.checked_sub(CONFLUENT_AHEAD)?;
-        NewerRelease::parse(&format!("{major}.{}", numbers.next()?))
+        let (major, minor) = version_number::major_minor(number)?;
+        NewerRelease::parse(&format!("{}.{minor}", major.checked_sub(CONFLUENT_AHEAD)?))
     }
 
     /// The release in a tag, a path or a variable, if it is the reason why a node is judged as `versions`.

@@ -5,6 +5,7 @@
 //! every node has several candidates. Each image family parses its own tags.
 
 use super::catalog::{NUMBERS, RELEASES};
+use crate::version_number;
 
 /// The numbers of a version: major, minor and patch. Such a release need not exist.
 pub type Parts = (u32, u32, u32);
@@ -68,8 +69,10 @@ impl VersionSet {
     /// supported release matches.
     pub fn parse(text: &str) -> VersionSet {
         let text = text.trim();
-        let number = |part: &str| if part.starts_with('+') { None } else { part.parse().ok() };
-        let mut numbers = text.split('.').map(number);
+        if text.contains('+') {
+            return VersionSet::NONE;
+        }
+        let mut numbers = version_number::parts(text);
         match [(); 4].map(|()| numbers.next()) {
             [Some(Some(major)), None, ..] => Self::matching(|v| v.0 == major),
             [Some(Some(major)), Some(Some(minor)), None, _] => Self::minor(major, minor),
@@ -244,8 +247,7 @@ impl Named {
     /// Parses `3.9.1`, `3.9` or `2.8.1`. A later series of the newest major version counts as the newest release. `None` for a
     /// major version alone, and for any other series that is not in the catalog: Confluent Platform has such numbers, too.
     pub fn parse(number: &str) -> Option<Named> {
-        let mut numbers = number.split('.').map(|n| n.parse::<u32>().ok());
-        match (numbers.next()??, numbers.next()??) {
+        match version_number::major_minor(number)? {
             (0, 7..=11) | (1, 0..=1) | (2, 0..=8) => Some(Named::early()),
             (major, _) if VersionSet::all().newest()?.parts().0 < major => None,
             (major, minor) => {
@@ -270,7 +272,7 @@ impl Named {
     /// numbers are independent. Only 7.9.0 is known to have the faults of 3.9.0
     /// (confluentinc/kafka-images#373); those from 7.9.2 on are newer than 3.9.1.
     pub fn parse_confluent(number: &str) -> Option<Named> {
-        let mut numbers = number.split('.').map(|n| n.parse::<u32>().ok());
+        let mut numbers = version_number::parts(number);
         let (major, minor) = (numbers.next()??, numbers.next()??);
         let kafka = match (major, minor) {
             (3..=6, _) => return Some(Named::early()),

@@ -45,13 +45,6 @@ pub fn is_since(numbers: &[u32], from: &[u32]) -> Option<bool> {
     (rest.iter().all(|n| *n == 0) && !numbers.is_empty()).then_some(true)
 }
 
-/// The leading numbers of a release: `[0, 10, 2]` for `0.10.2.0-rc1`, without zeros at the end.
-pub fn numbers(text: &str) -> Vec<u32> {
-    let text = text.trim();
-    let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
-    text.get(..end).unwrap_or("").split('.').map_while(|n| n.parse().ok()).collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -65,6 +58,6 @@ mod tests {
         assert_eq!(Releases::ALL.has(&[]), Some(true));
         assert_eq!(Releases::since(&[7, 4]).has(&[7]), None);
         assert_eq!(is_since(&[0, 11], &[0, 11, 0, 0]), Some(true));
-        assert_eq!(is_since(&numbers("0.10.2.0"), &[0, 11]), Some(false));
+        assert_eq!(is_since(&[0, 10, 2, 0], &[0, 11]), Some(false));
     }
 }

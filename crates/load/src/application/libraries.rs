@@ -49,8 +49,8 @@ fn in_folder(reader: &mut Reader<'_>, client: &Client, folder: &str) -> Vec<Used
 fn scheme(reader: &Reader<'_>, client: &Client) -> Option<(Text, Text)> {
     const KNOWN: [&str; 4] = ["SASL_PLAINTEXT://", "SASL_SSL://", "PLAINTEXT://", "SSL://"];
     let scheme = |entry: Slice<'_>| {
-        if let Some(end) = entry.as_str().find("://") {
-            let scheme = entry.range(0..end + 3);
+        if let Some((name, _)) = address::split_scheme(entry.as_str()) {
+            let scheme = entry.range(0..name.len() + "://".len());
             return KNOWN
                 .iter()
                 .any(|known| known.eq_ignore_ascii_case(scheme.as_str()))

@@ -6,6 +6,7 @@ use super::{clients, script_tools};
 use crate::shared::prelude::*;
 use crate::shared::program;
 use knowledge::neighbour as programs;
+use knowledge::version_number;
 use model::ScriptFile;
 
 pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<(Neighbour, Client)> {
@@ -58,6 +59,6 @@ fn release(program: &Text) -> Vec<u32> {
     folder
         .strip_prefix(name)
         .and_then(|rest| rest.strip_prefix('-'))
-        .map(programs::release::numbers)
+        .map(version_number::leading_numbers)
         .unwrap_or_default()
 }

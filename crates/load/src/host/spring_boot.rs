@@ -2,6 +2,7 @@
 
 use crate::shared::prelude::*;
 use knowledge::neighbour::library;
+use knowledge::version_number;
 
 /// Releases of Spring Boot, and those of Kafka's client in them (`kafka.version` in spring-boot-dependencies).
 const CLIENTS_OF_BOOT: [((u32, u32), (u32, u32)); 9] = [
@@ -31,8 +32,7 @@ pub(super) fn client_versions(reader: &mut Reader<'_>, folder: &str) -> Option<V
                 return None;
             }
 
-            let mut numbers = text.as_str().get(release)?.split('.').map(str::parse);
-            let boot = (numbers.next()?.ok()?, numbers.next()?.ok()?);
+            let boot = version_number::major_minor(text.as_str().get(release)?)?;
             return Some(match CLIENTS_OF_BOOT.iter().find(|(own, _)| *own == boot) {
                 Some((_, (major, minor))) => VersionSet::minor(*major, *minor),
                 None if boot.0 < 4 => VersionSet::before((4, 0, 0)),

@@ -4,6 +4,7 @@ use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use model::inputs::{Content, DEFINITION, Part, Parts, Takes};
 use model::subject::Subject;
+use reading::wildcard;
 
 /// The keys that tell the items of a list apart, so that a new item does not rename the others.
 const NAMING_KEYS: [&str; 4] = ["mountPath", "name", "metadata.name", "id"];
@@ -55,14 +56,8 @@ impl Exceptions {
 
 /// Is `path` at or below one of these?
 pub(super) fn is_among(path: &str, patterns: &[&str]) -> bool {
-    let starts = |path: &str, start: &str| {
-        path.strip_prefix(start).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
-    };
-    patterns.iter().any(|pattern| {
-        let Some((start, end)) = pattern.split_once('*') else { return starts(path, pattern) };
-        let rest = path.strip_prefix(start).unwrap_or_default();
-        rest.match_indices(end).any(|(at, _)| starts(rest.get(at..).unwrap_or_default(), end))
-    })
+    let parents = path.match_indices(['.', '[']).filter_map(|(end, _)| path.get(..end));
+    parents.chain([path]).any(|path| patterns.iter().any(|pattern| wildcard::matches(pattern, '*', path)))
 }
 
 /// The values below `root` by their paths. `takes` leaves one out with `None`.

@@ -13,6 +13,7 @@ mod ways_in;
 
 use crate::table::BootstrapRef;
 use crate::{Client, Cluster, Link, Model, Neighbour, Node, ProcessRef, Runner, Tool};
+use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::voter;
 use knowledge::neighbour::Scheme;
@@ -100,7 +101,7 @@ impl<'m> Connection<'m> {
             return false;
         }
 
-        let Some((scheme, _)) = self.asked.as_str().split_once("://") else { return false };
+        let Some((scheme, _)) = address::split_scheme(self.asked.as_str()) else { return false };
         let Some(own) = program.credentials(self.key) else { return false };
         own.protocol.known().is_some_and(|protocol| !protocol.eq_ignore_ascii_case(scheme))
     }

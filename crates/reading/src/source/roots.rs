@@ -197,7 +197,7 @@ impl DiskFiles {
 
     /// The ignore files that apply to the file at this real path: those up to the top of its work tree, or else up to the nearest root.
     pub(super) fn rules_for<'r>(&self, real: &str, ignored_root: Option<&'r IgnoredRoot>) -> Rules<'r> {
-        let is_root = |folder: &&str| self.roots.iter().any(|root| root == folder);
+        let is_root = |folder: &&str| self.roots.iter().any(|root| root == Path::new(folder));
         let root = path::folders_above(real).find(is_root).unwrap_or_default();
         let folders = path::folders_above(real).take_while(|folder| folder.len() >= root.len());
         Rules::new(folders.map(|folder| self.ignore_files.of(Path::new(folder))), ignored_root)

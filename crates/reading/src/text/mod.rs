@@ -435,8 +435,5 @@ fn cut(n: usize) -> u32 {
 
 /// Whether `text` matches `pattern`, in which each hole is a wildcard.
 pub fn fits(pattern: &str, text: &str) -> bool {
-    let mut parts = pattern.split(HOLE);
-    let Some(rest) = parts.next().and_then(|start| text.strip_prefix(start)) else { return false };
-    let Some(end) = parts.next_back() else { return rest.is_empty() };
-    parts.try_fold(rest, |rest, part| Some(rest.split_once(part)?.1)).is_some_and(|rest| rest.ends_with(end))
+    crate::wildcard::matches(pattern, HOLE, text)
 }

@@ -1,6 +1,7 @@
 //! The first two numbers of a release.
 
 use crate::base::prelude::*;
+use knowledge::version_number;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct MinorRelease {
@@ -16,9 +17,8 @@ impl MinorRelease {
     /// Reads `3.9`, `3.9-IV0` or `CP-7.9-IV0`. Confluent Platform 7 has Kafka 3.
     pub(crate) fn parse(version: &str) -> Option<MinorRelease> {
         let (number, ahead) = version.strip_prefix("CP-").map_or((version, 0), |number| (number, 4));
-        let mut parts = number.split(['.', '-']);
-        let major = parts.next()?.parse::<u32>().ok()?.checked_sub(ahead)?;
-        Some(MinorRelease { major, minor: parts.next()?.parse().ok()? })
+        let (major, minor) = version_number::major_minor(&number.replace('-', "."))?;
+        Some(MinorRelease { major: major.checked_sub(ahead)?, minor })
     }
 
     /// `None` for a tag such as `latest`, which does not say what the cluster has run.

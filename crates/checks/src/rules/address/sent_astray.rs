@@ -150,7 +150,7 @@ impl<'c, 'm> Callers<'c, 'm> {
     ) -> Finding {
         let &Astray { caller, onward, asks_again } = program;
         let (name, told) = (&caller_of(caller), advertised.listener.entry.as_str());
-        let address = told.split_once("://").map_or(told, |(_, address)| address);
+        let address = address::without_scheme(told);
         let host = advertised.listener.host.as_str();
         let on_host = caller.place != Place::Elsewhere && !matches!(caller.place, Place::Container(_));
         // A connector's file is no program: its worker runs it. A tool runs in the container of a service.

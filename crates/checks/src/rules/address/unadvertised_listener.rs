@@ -61,7 +61,7 @@ fn asked(connection: &Connection<'_>) -> Option<Finding> {
     let Answer { node, listener } = connection.answer()?;
     let (setting, name) = (lacking(node, &listener)?, listener.name);
     let asked = connection.asked.as_str();
-    let address = asked.split_once("://").map_or(asked, |(_, address)| address);
+    let address = address::without_scheme(asked);
     let message = format!(
         "{} connects to the listener {name}, but {} does not advertise it",
         caller_of(connection),

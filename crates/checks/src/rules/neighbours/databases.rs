@@ -58,7 +58,7 @@ pub(super) fn asked(connector: &Connector) -> Option<Asked<'_>> {
     }
     let urls = ["connection.url", "connection.uri", "mongodb.connection.string"];
     let (key, url) = urls.into_iter().find_map(|key| settings.member(key))?;
-    let (scheme, rest) = url.as_str().split_once("://")?;
+    let (scheme, rest) = address::split_scheme(url.as_str())?;
     let start = scheme.len() + "://".len();
     let end = rest.find(['/', ';', '?']).unwrap_or(rest.len());
     // With an `@` further on, what looks like the host may be a part of a password.

@@ -2,7 +2,8 @@
 
 use crate::base::prelude::*;
 use knowledge::neighbour::library::SPRING_BOOT;
-use knowledge::neighbour::release::{is_since, numbers};
+use knowledge::neighbour::release::is_since;
+use knowledge::version_number::leading_numbers;
 use model::UsedLibrary;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -48,7 +49,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn too_old(client: &Client, used: &UsedLibrary) -> Option<Finding> {
     let lowest = used.facts.for_kafka_4;
     let (name, release) = (used.facts.name, used.text.as_str().trim_end_matches('.'));
-    let is_old = used.is_exact && is_since(&numbers(release), lowest) == Some(false);
+    let is_old = used.is_exact && is_since(&leading_numbers(release), lowest) == Some(false);
     let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();
     let message =
         format!("{} uses {name} {release}, which is too old for Kafka 4 brokers", mention(&client.name));
@@ -91,7 +92,7 @@ fn first_of_4() -> VersionSet {
 fn without_groups(client: &Client, used: &UsedLibrary) -> Option<Finding> {
     let lowest = used.facts.for_groups_of_4_0_0;
     let (name, release) = (used.facts.name, used.text.as_str());
-    let is_old = used.is_exact && is_since(&numbers(release), lowest) == Some(false);
+    let is_old = used.is_exact && is_since(&leading_numbers(release), lowest) == Some(false);
     let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();
     (is_old && !lowest.is_empty()).then(|| {
         let message = format!("consumer groups of {} do not work: Kafka 4.0.0 does not answer {name} {release}", mention(&client.name));
@@ -133,7 +134,7 @@ fn not_read(client: &Client, used: &UsedLibrary) -> Option<Finding> {
     ];
     let is_new = used.facts.name == SPRING_BOOT
         && used.is_exact
-        && is_since(&numbers(used.text.as_str()), &[3, 1]) == Some(true);
+        && is_since(&leading_numbers(used.text.as_str()), &[3, 1]) == Some(true);
     if !is_new {
         return None;
     }

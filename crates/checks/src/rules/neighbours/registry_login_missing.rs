@@ -145,7 +145,7 @@ impl Client<'_> {
             return None;
         }
 
-        let (_, address) = url.value.known().filter(|url| !url.contains('@'))?.trim().split_once("://")?;
+        let (_, address) = address::split_scheme(url.value.known().filter(|url| !url.contains('@'))?.trim())?;
         let host = address.split([':', '/', ',']).next()?;
         let registry =
             self.at.and_then(|at| cx.model.neighbour_of(cx.model.process_at(at.deployment, host)?));

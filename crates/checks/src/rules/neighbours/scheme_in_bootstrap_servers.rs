@@ -9,7 +9,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         for link in neighbour.links().filter(|link| link.connection.who.is_none()) {
             let entries = list::filled(link.servers.value.slice());
             let found = entries.filter_map(|entry| {
-                let end = entry.as_str().find("://")?;
+                let end = address::split_scheme(entry.as_str())?.0.len();
                 judge(neighbour, &link, entry.range(0..end), entry.range(0..end + 3))
             });
             out.extend(found.take(1));

@@ -1,6 +1,7 @@
 //! KL305: several log directories on a broker whose metadata version does not support them.
 
 use crate::base::prelude::*;
+use knowledge::version_number;
 
 const PROTOCOL: &str = "inter.broker.protocol.version";
 
@@ -62,10 +63,9 @@ fn old_level(node: &Node) -> Option<(&Text, &'static str)> {
 fn is_old(level: &Text) -> bool {
     let Some(text) = level.known().map(str::trim) else { return false };
     let (release, step) = text.split_once("-IV").unwrap_or((text, ""));
-    let mut numbers = release.split('.').map(str::parse::<u32>);
-    match (numbers.next(), numbers.next()) {
-        (Some(Ok(3)), Some(Ok(7))) => matches!(step, "0" | "1"),
-        (Some(Ok(3)), Some(Ok(minor))) => minor < 7,
+    match version_number::major_minor(release) {
+        Some((3, 7)) => matches!(step, "0" | "1"),
+        Some((3, minor)) => minor < 7,
         _ => false,
     }
 }

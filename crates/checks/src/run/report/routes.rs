@@ -173,7 +173,7 @@ fn harmless(user: &str, password: Option<&str>) -> Option<String> {
 /// A listener without its name.
 fn address(entry: Slice<'_>) -> Slice<'_> {
     let text = entry.as_str();
-    entry.range(text.find("://").map_or(0, |at| at + 3)..text.len())
+    entry.range(text.len() - address::without_scheme(text).len()..text.len())
 }
 
 fn shown(text: Slice<'_>) -> String {

@@ -4,6 +4,7 @@ use super::{Command, FEATURE, Fault, Kind, RELEASE_VERSION, feature, levels, new
 use crate::kafka::newer::NewerRelease;
 use crate::kafka::version::Release;
 use crate::script::{Arguments, Word};
+use crate::version_number;
 use reading::text::Slice;
 
 /// Whether `fault` only objects to a release version or a feature that `release` may have brought.
@@ -35,8 +36,7 @@ fn is_new_series(version: &str, release: NewerRelease) -> bool {
 fn series(version: &str) -> Option<(u32, u32)> {
     let (number, level) = version.split_once("-IV").unwrap_or((version, "0"));
     level.parse::<u32>().ok()?;
-    let mut numbers = number.split('.');
-    Some((numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?))
+    version_number::major_minor(number)
 }
 
 fn is_new_level(name: &str, level: i16, last: Release) -> bool {

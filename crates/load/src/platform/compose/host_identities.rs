@@ -92,7 +92,7 @@ fn identities(process: &Process, sources: &Sources) -> Vec<Identity> {
 impl Identity {
     /// That of an id, a listener or a published port. Variables for port numbers are left out, since hosts may share those.
     fn of(written: &str) -> Option<Identity> {
-        let address = written.split_once("://").map_or(written, |(_, address)| address);
+        let address = address::without_scheme(written);
         let (prefix, _) = address.split_once('$')?;
 
         let mut variables = Vec::new();

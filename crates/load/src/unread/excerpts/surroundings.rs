@@ -44,7 +44,7 @@ impl<'a> Surroundings<'a> {
         let voters = sources.text(voters.value.span());
         listeners.iter().any(|listener| {
             let written = sources.text(listener.entry.span());
-            let host = written.split_once("://").and_then(|(_, address)| address.rsplit_once(':'));
+            let host = address::split_scheme(&written).and_then(|(_, address)| address.rsplit_once(':'));
             listener.host().is_none() && host.is_some_and(|(host, _)| !voters.contains(host))
         })
     }

@@ -4,6 +4,7 @@ use std::sync::LazyLock;
 
 use reading::hash::HashSet;
 
+use knowledge::kafka::address;
 use knowledge::kafka::catalog::{self, Scope};
 use knowledge::neighbour::variables::names_servers;
 use knowledge::secret::{LONGEST_KEY, is_secret_key};
@@ -161,7 +162,7 @@ fn is_run_with_number(run: &str) -> bool {
 
 /// `host:9092`, also of a voter or a listener.
 fn is_address(word: &str) -> bool {
-    let address = word.split_once("://").map_or(word, |(_, address)| address);
+    let address = address::without_scheme(word);
     let address =
         address.split_once('@').filter(|(id, _)| id.parse::<u32>().is_ok()).map_or(address, |(_, rest)| rest);
     address.split_once(':').is_some_and(|(host, port)| {

@@ -5,6 +5,7 @@
 use std::ops::Range;
 
 use super::harmless::{Trust, is_ordinary, trust};
+use knowledge::kafka::address;
 use reading::text::HOLE;
 
 /// How a remark begins. The last three end a prompt.
@@ -77,7 +78,7 @@ pub(super) fn passwords(remark: &str, mut at: usize, found: &mut Vec<Range<usize
 
 /// A fix may make a listener of a name that has a remark.
 fn is_odd(word: &str) -> bool {
-    !is_ordinary(word) || word.split_once("://").is_some_and(|(name, _)| !is_ordinary(name))
+    !is_ordinary(word) || address::split_scheme(word).is_some_and(|(name, _)| !is_ordinary(name))
 }
 
 /// False for nearly every value. Each of the [`SIGNS`] has one of these characters, and the other arrows are not ASCII.

@@ -2,6 +2,8 @@
 
 use std::ops::Range;
 
+use knowledge::kafka::address;
+
 /// The query and the web path of each URL in `value`, and Oracle's `ann/tulip@db`. A webhook has its token in the path.
 pub(super) fn private_parts(value: &str) -> Vec<Range<usize>> {
     let (mut parts, mut start) = (Vec::new(), 0);
@@ -25,7 +27,7 @@ fn connect_string(word: &str) -> Option<Range<usize>> {
 }
 
 fn behind_host(word: &str) -> Option<Range<usize>> {
-    let (scheme, rest) = word.split_once("://")?;
+    let (scheme, rest) = address::split_scheme(word)?;
     let signs: &[char] = if is_web(scheme) { &['/', '?', '#'] } else { &['?', ';'] };
     Some(word.len() - rest.len() + rest.find(signs)? + 1..word.len())
 }

@@ -2,6 +2,7 @@
 
 use crate::base::prelude::*;
 use knowledge::neighbour::AKHQ;
+use knowledge::version_number;
 
 /// Their images start with a file in another format, with none, or with any file in a folder.
 const OTHERS: [&str; 3] = ["Fluent Bit", "kafka-ui", "Logstash"];
@@ -33,7 +34,7 @@ fn old_folder(process: &Process) -> Option<Finding> {
         v.name.as_str().starts_with("DEBEZIUM_SINK") || v.name.as_str().ends_with("CONFIG_LOCATIONS")
     };
     let image = Reference::parse(process.image.as_ref()?.known()?);
-    let major = image.tag.and_then(|tag| tag.split('.').next()?.parse::<u32>().ok());
+    let major = image.tag.and_then(|tag| version_number::parts(tag).next()?);
     let is_told = process.has_command()
         || process.build.is_some()
         || process.environment.iter().any(has_settings)

@@ -4,8 +4,9 @@ pub(crate) mod scram;
 
 use crate::base::lookups::beside::beside;
 use crate::base::prelude::*;
-use knowledge::neighbour::release::{is_since, numbers};
+use knowledge::neighbour::release::is_since;
 use knowledge::neighbour::{self, Protocol};
+use knowledge::version_number::leading_numbers;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let kafka_4 = VersionSet::since((4, 0, 0));
@@ -40,7 +41,7 @@ fn protocol(neighbour: &Neighbour, protocol: &Protocol) -> Vec<Finding> {
         let is_pattern = protocol.keys.iter().any(|key| key.contains('*'));
         for setting in set.iter().take(if is_pattern { set.len() } else { 1 }) {
             let Some(version) = setting.value.known().map(str::trim) else { continue };
-            if is_since(&numbers(version), protocol.lowest) == Some(false) {
+            if is_since(&leading_numbers(version), protocol.lowest) == Some(false) {
                 found.push(
                     finding(neighbour, protocol, version, setting)
                         .label("Kafka 4 does not support this version"),

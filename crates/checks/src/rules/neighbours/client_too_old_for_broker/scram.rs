@@ -3,7 +3,8 @@
 //! Sources: confluentinc/librdkafka#4895; edenhill/kcat#462; the recorded cluster `kcat-scram`.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::release::{is_since, numbers};
+use knowledge::neighbour::release::is_since;
+use knowledge::version_number::leading_numbers;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut told = HashSet::default();
@@ -42,7 +43,7 @@ fn of_application<'m>(connection: &Connection<'m>) -> Option<Old<'m>> {
         return None;
     }
 
-    let is = |release: &[u32]| is_since(&numbers(used.text.as_str()), release);
+    let is = |release: &[u32]| is_since(&leading_numbers(used.text.as_str()), release);
     // Even older ones have a finding already.
     let is_old = is(&[2, 6, 1]) == Some(false) && is(used.facts.for_kafka_4) == Some(true);
     is_old.then_some((used.facts.name, &used.text, "Use release 2.6.1 or later."))
@@ -53,8 +54,8 @@ fn of_kcat<'m>(cx: &OneCluster<'m>, connection: &Connection<'_>) -> Option<Old<'
     let process = cx.model.process(connection.tool?.process()?).filter(|process| process.build.is_none())?;
     let image = process.image.as_ref()?;
     let reference = Reference::parse(image.as_str());
-    let is_old =
-        reference.space == "edenhill" && is_since(&numbers(reference.tag?), &[1, 7, 2]) == Some(false);
+    let is_old = reference.space == "edenhill"
+        && is_since(&leading_numbers(reference.tag?), &[1, 7, 2]) == Some(false);
     is_old.then_some((
         "kcat",
         image,

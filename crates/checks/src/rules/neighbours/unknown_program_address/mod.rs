@@ -87,7 +87,7 @@ fn same_address(a: &Neighbour, b: &Neighbour, group: &Group) -> Option<Finding> 
 
 /// ksqlDB gives the others a whole URL.
 fn host_in(address: &str) -> &str {
-    address.split_once("://").map_or(address, |(_, rest)| host_of(rest.trim_end_matches('/')))
+    address::split_scheme(address).map_or(address, |(_, rest)| host_of(rest.trim_end_matches('/')))
 }
 
 /// `to` cannot resolve the name that `from` gives it.

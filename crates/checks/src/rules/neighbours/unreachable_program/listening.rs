@@ -51,8 +51,8 @@ pub(super) fn deaf(web: &Web<'_>) -> Option<Finding> {
         return by_default(web);
     };
     let host = |entry: &'_ str| -> Option<String> {
-        let host =
-            entry.trim().split_once("://").map_or(Some(entry), |(_, rest)| Some(rest.rsplit_once(':')?.0));
+        let host = address::split_scheme(entry.trim())
+            .map_or(Some(entry), |(_, rest)| Some(rest.rsplit_once(':')?.0));
         host.map(|host| host.trim().to_owned())
     };
     let hosts: Option<Vec<String>> = setting.value.known()?.split(',').map(host).collect();

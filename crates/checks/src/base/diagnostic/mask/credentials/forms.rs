@@ -1,10 +1,11 @@
 //! Recognises the parts of an address by their form. Each of them may be a variable.
 
+use knowledge::kafka::address;
 use reading::text::HOLE;
 
 /// The text before the first `://`, and the text after it. Oracle's driver has no slashes after its scheme.
 pub(super) fn after_scheme(text: &str) -> Option<(&str, &str)> {
-    text.split_once("://").or_else(|| text.split_once("jdbc:oracle:thin:"))
+    address::split_scheme(text).or_else(|| text.split_once("jdbc:oracle:thin:"))
 }
 
 /// Splits `user:password`. The colon in `${USER:-ann}` only begins a default.

@@ -7,6 +7,7 @@ use crate::base::advice::fewer_replicas::for_brokers;
 use crate::base::faults::temporary_data::Purpose;
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
+use knowledge::version_number;
 use model::{Pool, StrimziCluster, StrimziWorker, TopicOrUser};
 
 /// Resources by the name of their cluster, alone and with their folder. Several environments often use the same name.
@@ -439,8 +440,7 @@ fn without_annotations(cluster: &StrimziCluster, pools: &[&Pool], versions: Vers
 
 /// Is it one of the releases 0.36 to 0.45, which know node pools?
 fn is_old(release: &str) -> bool {
-    let minor = release.strip_prefix("0.").and_then(|rest| rest.split('.').next()?.parse().ok());
-    minor.is_some_and(|minor: u32| (36..=45).contains(&minor))
+    matches!(version_number::major_minor(release), Some((0, 36..=45)))
 }
 
 /// The data of a pool is lost with its pods.
