@@ -32,6 +32,7 @@ impl User {
         let work_tree = home.join("project");
         write_nodes(&work_tree);
         git(&work_tree, &["init", "--quiet"]);
+        // `git init` sets it on macOS and Windows. Elsewhere, `--unset` alone would fail.
         git(&work_tree, &["config", "core.ignoreCase", "false"]);
         git(&work_tree, &["config", "--unset", "core.ignoreCase"]);
         User { variables: vec![("HOME", home.clone())], home, work_tree }
@@ -43,7 +44,7 @@ impl User {
 
     /// The folders whose nodes kraftlint reads.
     fn checked(&self, paths: &[&str]) -> BTreeSet<&'static str> {
-        folders_in(&self.run(&[&["--show-files"], paths].concat()).out)
+        folders_in(&self.run(&[&["--show-files"], paths].concat()).err)
     }
 
     /// Both git and kraftlint must see the `expected` folders, and no others.
