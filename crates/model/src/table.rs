@@ -45,6 +45,13 @@ references! {
     DeploymentRef
 }
 
+/// The clusters of a report can also be looked up by number, as in a slice.
+impl From<usize> for ClusterRef {
+    fn from(position: usize) -> ClusterRef {
+        ClusterRef(position)
+    }
+}
+
 /// A service of a project.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct ProcessRef {
@@ -63,8 +70,8 @@ pub struct Table<R, T> {
 
 impl<R: Ref, T> Table<R, T> {
     /// The row of `at`.
-    pub fn get(&self, at: R) -> Option<&T> {
-        self.rows.get(at.position())
+    pub fn get(&self, at: impl Into<R>) -> Option<&T> {
+        self.rows.get(at.into().position())
     }
 
     /// The same, to change it.

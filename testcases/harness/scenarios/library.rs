@@ -139,6 +139,7 @@ fn gets_effective_settings(c: &mut Complaints) {
         values.extend(settings.filter(|setting| setting.key == "log.dirs").map(|setting| &*setting.value));
     }
     c.equal("log.dirs", &vec!["/data"], &values);
+    c.check(report.clusters.len() == 1 && report.clusters.get(1).is_none(), || "not one cluster".to_owned());
 }
 
 fn splits_help(c: &mut Complaints) {
