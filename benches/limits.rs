@@ -81,7 +81,7 @@ fn parse_yaml() -> Outcome {
 }
 
 fn parse_and_walk(source: &str) {
-    let tree = yaml::parse(FileId(0), &Content::Text(source.into()), true);
+    let tree = yaml::parse(FileId(0), &Content::utf8(source), true);
     for document in tree.documents() {
         black_box(tree.text(*document));
     }

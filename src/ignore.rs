@@ -266,9 +266,8 @@ impl<'r> Writer<'r> {
 /// Where the 0-based `line` starts, and its text without its end and a byte order mark.
 fn line(file: &File, line: usize) -> (usize, String) {
     let offset = |n: usize| file.lines().get(n).map(|s| *s as usize);
-    let start = offset(line).unwrap_or(0);
+    let start = file.line_start(line);
     let end = offset(line + 1).unwrap_or(file.bytes().len());
-    let mark = if start == 0 && file.bytes().starts_with(b"\xef\xbb\xbf") { 3 } else { 0 };
-    let text = file.text(start + mark..end);
-    (start + mark, text.trim_end_matches(['\n', '\r']).to_owned())
+    let text = file.text(start..end);
+    (start, text.trim_end_matches(['\n', '\r']).to_owned())
 }

@@ -9,6 +9,7 @@ use crate::input::Input;
 use crate::{fix, output};
 use engine::diagnostic::Edit;
 use engine::report::Report;
+use reading::source::Content;
 use reading::source::{FileId, Files as _, ReadError};
 
 /// Writes the comments, then reads everything again.
@@ -37,7 +38,7 @@ pub(super) fn run(report: Report, input: &Input, reason: &str) -> Result<Report,
     let Comments { edits, ignored, failed } = ignore::all(&report, input, reason);
     let edited = |(id, edits): (&FileId, &Vec<Edit>)| {
         let file = report.sources.file(*id);
-        (file.name(), file.content().on_disk(file.bytes().to_owned()), fix::apply(file, edits))
+        (file.name(), file.content().to_disk(), fix::apply(file, edits))
     };
     let files: Vec<(&str, Vec<u8>, Vec<u8>)> = edits.iter().map(edited).collect();
     let lists = lists_of_deletions(&report, input, reason)?;
@@ -95,12 +96,13 @@ fn with_lines<'r>(input: &Input, path: &'r str, lines: &[String]) -> Result<List
         Err(why) => return Err(Failure(format!("cannot write {path}: {why}"))),
     };
 
-    let mut new = old.clone().unwrap_or_default();
-    if !new.is_empty() && !new.ends_with(b"\n") {
-        new.push(b'\n');
+    let content = Content::decode(old.as_deref().unwrap_or_default());
+    let mut text = content.as_str().to_owned();
+    if !content.body().is_empty() && !text.ends_with('\n') {
+        text.push('\n');
     }
-    for line in lines {
-        new.extend(format!("{line}\n").bytes());
-    }
+    text.extend(lines.iter().map(|line| format!("{line}\n")));
+    // A reason may have characters that Latin-1 lacks.
+    let new = content.encoding().encode(&text).unwrap_or_else(|| text.into_bytes());
     Ok(List { path, old, new, added: lines.len() })
 }

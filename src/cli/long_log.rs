@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use std::io::{self, Read};
 
 use crate::output::log::decode;
+use reading::source::Content;
 
 /// How much of the start is kept, and how much of the end, in bytes.
 const KEPT: u64 = 32 << 20;
@@ -43,11 +44,18 @@ pub(super) fn read_rest(mut start: Vec<u8>, mut source: impl Read) -> io::Result
     }
 
     // The lines at the cut are left out: half a line may have a secret without the key that shows it to be one.
+    // Only the start has the byte order mark that says how to decode the end.
+    let mark = encoding_mark(&start);
     let mut text = decode(start);
     text.truncate(text.rfind('\n').map_or(0, |at| at + 1));
-    let end = decode(Vec::from(blocks).concat());
+    let end = decode([mark, Vec::from(blocks).concat()].concat());
     text.push_str(end.split_once('\n').map_or(&end, |(_, whole_lines)| whole_lines));
     Ok(LongLog { text, skipped })
+}
+
+/// The two bytes with which UTF-16 begins; empty for other encodings.
+fn encoding_mark(start: &[u8]) -> Vec<u8> {
+    start.get(..2).filter(|mark| Content::decode(mark).encoding().is_utf16()).unwrap_or_default().to_vec()
 }
 
 fn read_up_to(source: &mut impl Read, length: u64) -> io::Result<Vec<u8>> {

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use reading::source::Content;
 use same_file::is_same_file;
 
 use super::Failure;
@@ -81,8 +82,8 @@ fn named_files(input: &Input, baseline: Option<&str>) -> Vec<PathBuf> {
 /// Whether kraftlint wrote the file at `path`. Several formats are empty, or an empty list, if there are no findings.
 fn is_earlier_output(path: &str) -> bool {
     let Ok(bytes) = fs::read(path) else { return false };
-    let text = String::from_utf8_lossy(&bytes);
-    let text = without_colours(&text);
+    let content = Content::decode(&bytes);
+    let text = without_colours(content.body());
     matches!(text.trim(), "" | "[]")
         || engine::is_report(text.as_bytes())
         || OTHER_OUTPUTS.iter().any(|start| text.starts_with(start))

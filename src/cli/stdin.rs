@@ -35,11 +35,14 @@ pub(super) fn read(args: &Reading, roots: &mut Vec<String>) -> Result<Option<Std
     if size > SIZE_LIMIT {
         return Err(Failure(format!("standard input has more than {SIZE_LIMIT} bytes")));
     }
+    let content = Content::decode(&text);
+    if args.stdin_filename.is_none() && content.is_full_of_nuls() {
+        let why = "standard input contains NUL bytes; probably UTF-16 without a byte order mark";
+        return Err(Failure(why.to_owned()));
+    }
     // PowerShell makes UTF-16 of what it saves, so without a name that says nothing about the file of a node.
-    if args.stdin_filename.is_none()
-        && let Content::Utf16(decoded, _) = Content::from(text.clone())
-    {
-        text = decoded.trim_start_matches('\u{feff}').into();
+    if args.stdin_filename.is_none() && content.encoding().is_utf16() {
+        text = content.body().into();
     }
     if args.stdin_filename.is_none() && text.trim_ascii().is_empty() {
         return Err(Failure("standard input is empty".to_owned()));

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use super::{Config, Document, Word, parse_extending};
 use crate::failure::Failure;
+use reading::source::Content;
 use reading::source::{fs, native, path};
 
 /// Reads the file that `word` names. `chain` has the real paths of those that lead to the `document`.
@@ -22,8 +23,8 @@ pub(super) fn read(word: &Word, document: &Document<'_>, chain: &[PathBuf]) -> R
         return Err(wrong("it extends this file in turn"));
     }
 
-    let text = fs::read_to_string(&real).map_err(|why| wrong(&why.to_string()))?;
-    parse_extending(&name, &text, &|path| fs::exists(path), &chain)
+    let bytes = fs::read(&real).map_err(|why| wrong(&why.to_string()))?;
+    parse_extending(&name, Content::decode(&bytes).body(), &|path| fs::exists(path), &chain)
 }
 
 /// Takes from `base` what `config` does not set. All that has paths stays in `base`, because they are relative to it.

@@ -11,6 +11,7 @@ pub(crate) mod releases;
 mod schema;
 
 use reading::by_name;
+use reading::source::Content;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::PathBuf;
@@ -176,11 +177,11 @@ struct WrittenRelease {
 
 /// Reads the settings file at `name`.
 pub(crate) fn read(name: &str) -> Result<Config, Failure> {
-    let text = fs::read_to_string(name).map_err(|e| match e.kind() {
+    let bytes = fs::read(name).map_err(|e| match e.kind() {
         std::io::ErrorKind::NotFound => Failure(format!("{name}: it does not exist")),
         _ => Failure(format!("{name}: {e}")),
     })?;
-    of_text(name, &text)
+    of_text(name, Content::decode(&bytes).body())
 }
 
 /// The same for a file that was read already.

@@ -335,7 +335,7 @@ impl<'i> Mender<'i> {
         let mut texts = self.mended.texts.clone();
         for file in sources.ids().map(|id| sources.file(id)) {
             if let Some(bytes) = new.get(&identity(file.name())) {
-                let old = || (file.content().on_disk(file.bytes().to_owned()), Vec::new());
+                let old = || (file.content().to_disk(), Vec::new());
                 texts.entry(file.name().to_owned()).or_insert_with(old).1.clone_from(bytes);
             }
         }

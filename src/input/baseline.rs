@@ -7,6 +7,7 @@ use engine::diagnostic::Baseline;
 use engine::report::Report;
 use engine::rules::join_names;
 use engine::settings::Settings;
+use reading::source::Content;
 use reading::source::{Untracked, fs, path};
 
 /// Leaves out the findings of the baseline that the user has `named`, or else of those in the settings.
@@ -81,14 +82,15 @@ pub(crate) fn note_on_move(input: &Input, report: &Report) -> Option<String> {
 
 /// Reads a baseline, which the paths and options of `invocation` would create.
 pub(crate) fn read(file: &str, invocation: &Invocation) -> Result<Baseline, Failure> {
-    let text = fs::read_to_string(file).map_err(|e| match e.kind() {
+    let bytes = fs::read(file).map_err(|e| match e.kind() {
         std::io::ErrorKind::NotFound => {
             let create = invocation.command(&["baseline", "create"]);
             Failure(format!("{file}: it does not exist; {create} creates it"))
         }
         _ => Failure(format!("{file}: {e}")),
     })?;
-    Baseline::parse(&text).map_err(|why| Failure(format!("{file}: {}", helps::completed(&why, invocation))))
+    Baseline::parse(Content::decode(&bytes).body())
+        .map_err(|why| Failure(format!("{file}: {}", helps::completed(&why, invocation))))
 }
 
 /// A commit with the settings but without their baseline would fail in every other clone.

@@ -13,6 +13,7 @@ use engine::rules::join_names;
 use engine::settings::{ClusterGroup, Folder};
 use reading::hash::HashSet;
 use reading::sort::Order as _;
+use reading::source::Content;
 use reading::source::{DiskFiles, Files as _, exclude_within, path};
 
 /// Adds them to the `input`. Those in the `copy` that the run compares with are left out.
@@ -93,9 +94,10 @@ impl Search<'_> {
             for name in names {
                 // The user has not named this file, so it gets the same care as those that are checked.
                 let bytes = disk.read(&name).map_err(|why| Failure(format!("{name}: {why}")))?;
-                let text =
-                    String::from_utf8(bytes).map_err(|_| Failure(format!("{name}: it is not UTF-8")))?;
-                self.add_folder(config::of_text(&name, &text)?, &[path::parent(&name).to_owned()])?;
+                self.add_folder(
+                    config::of_text(&name, Content::decode(&bytes).body())?,
+                    &[path::parent(&name).to_owned()],
+                )?;
             }
         }
     }

@@ -57,7 +57,7 @@ pub(super) fn naming_projects(model: &Model, sources: &Sources) -> BTreeSet<Stri
     let projects = model.nodes.iter().filter_map(|node| model.deployment_of(node.process));
     let files =
         distinct(projects.flat_map(|project| &project.env_files)).into_iter().map(|file| sources.file(*file));
-    files.filter(|file| names_project(file.bytes())).map(|file| file.name().to_owned()).collect()
+    files.filter(|file| names_project(file.content())).map(|file| file.name().to_owned()).collect()
 }
 
 fn files_of(value: &Text) -> impl Iterator<Item = FileId> {

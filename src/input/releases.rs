@@ -115,7 +115,7 @@ fn about_own_tags(old: &Node, new: &Node, settings: &Settings) -> Option<String>
 /// Where only the setting names the release, a new value may be an upgrade, a downgrade or a correction.
 fn about_setting(settings: &Settings, earlier: &dyn Files) -> Option<String> {
     let extended = settings.run.surroundings.extended.iter().map(|extended| &extended.file);
-    let in_earlier = |name: &str| releases::in_file(&String::from_utf8(earlier.read(name).ok()?).ok()?);
+    let in_earlier = |name: &str| releases::in_file(earlier.content(name).ok()?.body());
     let (file, was) =
         settings.file.iter().chain(extended).find_map(|file| Some((file, in_earlier(&file.name)?)))?;
     let is = settings.kafka_version?;

@@ -19,7 +19,7 @@ impl Addresses {
     pub(super) fn of(check: &Check) -> Addresses {
         let (sources, mut found) = (&check.report.sources, Addresses::default());
         for file in sources.ids().map(|id| sources.file(id)).filter(|file| check.owns(file.name())) {
-            found.all.extend(in_text(&String::from_utf8_lossy(file.bytes())));
+            found.all.extend(in_text(file.as_str()));
         }
         for cluster in check.report.clusters.iter() {
             for node in &cluster.nodes {

@@ -49,7 +49,7 @@ impl Form {
 pub(super) fn at(file: &File, offset: usize) -> Option<Context> {
     let line = file.line_of(u32::try_from(offset).ok()?);
     let line_start = *file.lines().get(line)? as usize;
-    let before = file.text(line_start..offset).trim_start_matches('\u{feff}').to_owned();
+    let before = file.text(file.line_start(line)..offset).into_owned();
     let line_end = file.lines().get(line + 1).map_or(file.bytes().len(), |next| *next as usize);
     let is_at_end = file.text(offset..line_end).trim().is_empty();
     if before.trim_start().starts_with('#') {

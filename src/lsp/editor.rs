@@ -9,7 +9,7 @@ use super::position::Encoding;
 use super::uri;
 use engine::diagnostic::Edit;
 use reading::hash::HashMap;
-use reading::source::{Content, Sources, Span, path};
+use reading::source::{BYTE_ORDER_MARK, Content, Sources, Span, path};
 
 /// The contents of some files, by name.
 pub(super) type Texts = HashMap<String, Vec<u8>>;
@@ -78,7 +78,7 @@ impl Editor {
 
     /// Opens a document. `disk` is the file as it was saved.
     pub(super) fn open(&mut self, name: &str, uri: Uri, text: String, disk: Vec<u8>) {
-        self.documents.insert(name.to_owned(), Document { uri, text, disk: disk.into() });
+        self.documents.insert(name.to_owned(), Document { uri, text, disk: Content::decode(&disk) });
     }
 
     pub(super) fn change(&mut self, name: &str, text: String) {
@@ -120,14 +120,13 @@ impl Editor {
 impl Document {
     /// What the editor would write. It shows neither a byte order mark nor the encoding, but keeps both.
     fn saved(&self) -> Vec<u8> {
-        if let Content::Bytes(_) = self.disk
-            && let Ok(latin1) = self.text.chars().map(u8::try_from).collect::<Result<Vec<u8>, _>>()
-        {
-            return latin1;
-        }
-        let mark = "\u{feff}";
-        let is_hidden = self.disk.bytes().starts_with(mark.as_bytes()) && !self.text.starts_with(mark);
-        self.disk.on_disk([if is_hidden { mark } else { "" }, &self.text].concat().into_bytes())
+        let mark = if self.disk.mark_len() > 0 { BYTE_ORDER_MARK } else { "" };
+        let text = if self.text.starts_with(BYTE_ORDER_MARK) {
+            self.text.clone()
+        } else {
+            [mark, &self.text].concat()
+        };
+        self.disk.encoding().encode(&text).unwrap_or_else(|| text.into_bytes())
     }
 }
 

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use gen_lsp_types::Diagnostic;
+use reading::source::Content;
 
 use super::addresses::{self, Addresses};
 use super::check::{Check, View};
@@ -233,7 +234,7 @@ fn within(whole: &Check, region: Region) -> View {
 /// The file called `name` as a check has read it.
 fn text_in(check: &Check, name: &str) -> Option<Vec<u8>> {
     let content = check.report.sources.file(check.report.sources.find(name)?).content();
-    Some(content.on_disk(content.bytes().to_vec()))
+    Some(content.to_disk())
 }
 
 fn others(check: &Check) -> BTreeMap<String, Vec<Diagnostic>> {
@@ -243,7 +244,7 @@ fn others(check: &Check) -> BTreeMap<String, Vec<Diagnostic>> {
 
 /// Has a file nothing to do with Kafka, neither with its old nor with its new text?
 fn is_bystander(name: &str, texts: [&[u8]; 2], whole: &Check, ties: &Ties<'_>) -> bool {
-    let [old, new] = texts.map(|text| String::from_utf8_lossy(text).to_ascii_lowercase());
+    let [old, new] = texts.map(|text| Content::decode(text).as_str().to_ascii_lowercase());
     let [old_lines, new_lines]: [BTreeSet<&str>; 2] = [old.lines().collect(), new.lines().collect()];
     let has_word = |text: &str| WORDS.iter().any(|word| text.contains(word));
     let is_unused = whole.report.files.iter().any(|file| file.path == name && !file.used);

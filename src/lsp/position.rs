@@ -43,7 +43,7 @@ impl Encoding {
     /// The position of byte `offset`.
     pub(super) fn position(self, file: &File, offset: u32) -> Position {
         let line = file.line_of(offset);
-        let start = start(file, line);
+        let start = file.line_start(line);
         let before = file.text(start..(offset as usize).max(start));
         let column: usize = before.chars().map(|c| self.width(c)).sum();
         let cut = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
@@ -53,7 +53,7 @@ impl Encoding {
     /// The byte at `position`, or the nearest one before it.
     pub(super) fn offset(self, file: &File, position: Position) -> u32 {
         let line = position.line as usize;
-        let start = start(file, line);
+        let start = file.line_start(line);
         let end = file.lines().get(line + 1).map_or(file.bytes().len(), |next| *next as usize);
         let text = file.text(start..end);
         let (mut offset, mut column) = (start, 0);
@@ -62,7 +62,7 @@ impl Encoding {
             if column > position.character as usize {
                 break;
             }
-            offset += if file.is_utf8() { c.len_utf8() } else { 1 };
+            offset += c.len_utf8();
         }
         u32::try_from(offset).unwrap_or(u32::MAX)
     }
@@ -72,12 +72,6 @@ impl Encoding {
         let file = sources.file(span.file);
         Range { start: self.position(file, span.start), end: self.position(file, span.end) }
     }
-}
-
-/// Where the 0-based `line` starts. Editors do not show a byte order mark.
-fn start(file: &File, line: usize) -> usize {
-    let start = file.lines().get(line).map_or(file.bytes().len(), |start| *start as usize);
-    if start == 0 && file.bytes().starts_with(b"\xef\xbb\xbf") { 3 } else { start }
 }
 
 #[cfg(test)]
@@ -108,12 +102,12 @@ mod tests {
     }
 
     #[test]
-    fn a_character_of_latin_1_is_one_byte() {
+    fn a_character_of_latin_1_is_one_column() {
         let mut sources = Sources::default();
         let id = sources.add("a.properties", *b"a=\xe9\xe8x");
-        let position = Encoding::Utf16.position(sources.file(id), 4);
+        let position = Encoding::Utf16.position(sources.file(id), 6);
         assert_eq!(position, Position { line: 0, character: 4 });
-        assert_eq!(Encoding::Utf16.offset(sources.file(id), position), 4);
+        assert_eq!(Encoding::Utf16.offset(sources.file(id), position), 6);
     }
 
     #[test]

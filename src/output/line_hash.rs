@@ -3,6 +3,7 @@
 
 use engine::diagnostic::Secrets;
 use reading::hash::HashMap;
+use reading::source::FileEncoding;
 use reading::source::{File, FileId};
 
 /// Characters that a hash is made of, blanks not counted.
@@ -13,7 +14,7 @@ pub(super) struct LineHashes(Vec<Option<String>>);
 
 impl LineHashes {
     pub(super) fn new(id: FileId, file: &File, secrets: &Secrets<'_>) -> LineHashes {
-        let (units, starts) = units(file.bytes());
+        let (units, starts) = units(file);
         let mut seen: HashMap<u64, usize> = HashMap::default();
         let hash = |start: &usize| {
             let block = units.get(*start..).unwrap_or_default().iter().take(BLOCK);
@@ -36,14 +37,15 @@ impl LineHashes {
 }
 
 /// The characters that count, as JavaScript has them, each with its byte; and where among them lines start.
-fn units(bytes: &[u8]) -> (Vec<(u16, usize)>, Vec<usize>) {
-    let (mut units, mut starts) = (Vec::with_capacity(bytes.len() + 1), Vec::new());
+fn units(file: &File) -> (Vec<(u16, usize)>, Vec<usize>) {
+    let (mut units, mut starts) = (Vec::with_capacity(file.bytes().len() + 1), Vec::new());
     let (mut starts_line, mut was_return, mut at) = (true, false, 0);
-    let text = bytes.utf8_chunks().flat_map(|chunk| {
-        let broken =
-            (!chunk.invalid().is_empty()).then_some((char::REPLACEMENT_CHARACTER, chunk.invalid().len()));
-        chunk.valid().chars().map(|c| (c, c.len_utf8())).chain(broken)
-    });
+    // GitHub reads each file as UTF-8.
+    let is_broken = |c: char| file.encoding() == FileEncoding::Latin1 && matches!(c, '\u{80}'..='\u{ff}');
+    let text = file
+        .as_str()
+        .chars()
+        .map(|c| (if is_broken(c) { char::REPLACEMENT_CHARACTER } else { c }, c.len_utf8()));
     // Behind the last character comes one that stands for the end.
     for (c, length) in text.chain([('\u{ffff}', 0)]) {
         let place = at;

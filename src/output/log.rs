@@ -11,7 +11,7 @@ use engine::rules::log::{
     KnownLine, LogMask, OpenCauses, SizeLimits, TooLarge, findings_behind, open_causes, without_colours,
 };
 use reading::hash::HashSet;
-use reading::source::Content;
+use reading::source::{Content, FileEncoding, without_mark};
 
 /// A long log has more lines than anybody wants to read about.
 const MOST_LINES: usize = 3;
@@ -90,10 +90,14 @@ pub(crate) fn text_with_limits(
 
 /// A log in any of the encodings and with any of the line ends that files may have.
 pub(crate) fn decode(bytes: Vec<u8>) -> String {
-    String::from_utf8_lossy(Content::from(bytes).bytes())
-        .trim_start_matches('\u{feff}')
-        .replace("\r\n", "\n")
-        .replace('\r', "\n")
+    let content = Content::decode(&bytes);
+    let text = match content.encoding() {
+        _ if content.is_full_of_nuls() => content.body().replace('\0', "").into(),
+        // A log that is cut in the middle of a character is still UTF-8.
+        FileEncoding::Latin1 => String::from_utf8_lossy(&bytes),
+        _ => content.as_str().into(),
+    };
+    without_mark(&text).replace("\r\n", "\n").replace('\r', "\n")
 }
 
 /// The line itself, and for an unknown error the exception below it.

@@ -345,7 +345,7 @@ impl<'r> View<'r> {
     fn new(id: FileId, file: &'r File, secrets: Rc<Secrets<'r>>) -> View<'r> {
         let bytes = file.bytes();
         let mut blocks = Vec::new();
-        if file.is_utf8() && !bytes.is_ascii() {
+        if !bytes.is_ascii() {
             let mut sum = 0u32;
             for block in bytes.chunks(BLOCK) {
                 blocks.push(sum);
@@ -366,10 +366,7 @@ impl<'r> View<'r> {
     fn position(&self, offset: u32) -> (usize, usize) {
         let offset = (offset as usize).min(self.file.bytes().len());
         let line = self.file.line_of(u32::try_from(offset).unwrap_or(u32::MAX));
-        let mut start = self.file.lines().get(line).map_or(0, |s| *s as usize);
-        if start == 0 && self.file.bytes().starts_with(b"\xef\xbb\xbf") {
-            start = 3.min(offset);
-        }
+        let start = self.file.line_start(line).min(offset);
         (line + 1, self.characters_before(offset) - self.characters_before(start) + 1)
     }
 
@@ -377,7 +374,10 @@ impl<'r> View<'r> {
     fn byte_position(&self, offset: u32) -> (usize, usize) {
         let line = self.file.line_of(offset);
         let start = self.file.lines().get(line).map_or(0, |s| *s);
-        (line + 1, offset.saturating_sub(start) as usize + 1)
+        (
+            line + 1,
+            self.file.reported_offset(offset).saturating_sub(self.file.reported_offset(start)) as usize + 1,
+        )
     }
 
     /// The bytes of the 0-based `line`, without its end.

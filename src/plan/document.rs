@@ -6,6 +6,7 @@ use std::ops::Range;
 use super::difference::Place;
 use engine::cluster::inputs::{Content, File};
 use reading::sort::Order as _;
+use reading::source::FileEncoding;
 use reading::source::{Sources, Span, path};
 use reading::text::Text;
 use reading::words::contains_any;
@@ -52,7 +53,7 @@ enum Body<'d> {
 /// A line that counts.
 pub(super) struct Line {
     pub(super) code: Vec<u8>,
-    /// Where it is in its document, without the indent; `None` for a binary file, which is one line.
+    /// Where it is in its document, without the indent; `None` for a binary file, which is one line, and for the encoding.
     range: Option<Range<usize>>,
 }
 
@@ -70,11 +71,19 @@ impl<'d> Document<'d> {
         }
     }
 
-    pub(super) fn bytes(self) -> &'d [u8] {
+    pub(super) fn as_str(self) -> &'d str {
         match self.body {
-            Body::File(file) => file.content.bytes(),
-            Body::Text(text) => text.as_str().as_bytes(),
+            Body::File(file) => file.content.as_str(),
+            Body::Text(text) => text.as_str(),
         }
+    }
+
+    pub(super) fn bytes(self) -> &'d [u8] {
+        self.as_str().as_bytes()
+    }
+
+    fn encoding(self) -> FileEncoding {
+        if let Body::File(file) = self.body { file.content.encoding() } else { FileEncoding::Utf8 }
     }
 
     /// All of it, if it is among the sources.
@@ -104,9 +113,10 @@ impl<'d> Document<'d> {
 
     /// The lines that a program reads.
     pub(super) fn lines(self) -> Vec<Line> {
-        let Ok(text) = std::str::from_utf8(self.bytes()) else {
-            return vec![Line { code: self.bytes().to_vec(), range: None }];
-        };
+        let text = self.as_str();
+        if matches!(self.body, Body::File(file) if file.content.is_binary()) {
+            return vec![Line { code: text.into(), range: None }];
+        }
         let format = self.format(text);
         let code = format.map_or(Cow::Borrowed(text), |format| comments::blank(&format!(".{format}"), text));
 
@@ -126,6 +136,10 @@ impl<'d> Document<'d> {
             && !lines.iter().any(|line| line.code.ends_with(b"\\"))
         {
             lines.order_by(|a, b| a.key().cmp(b.key()));
+        }
+        // The same text in another encoding is a change, too.
+        if self.encoding() != FileEncoding::Utf8 {
+            lines.push(Line { code: format!("{:?}", self.encoding()).into(), range: None });
         }
         lines
     }
@@ -151,7 +165,7 @@ impl<'d> Document<'d> {
 
     /// The first place at which this revision differs from the `earlier` one.
     pub(super) fn difference_from(self, earlier: Document<'_>) -> Option<Place> {
-        if self.bytes() == earlier.bytes() {
+        if self.bytes() == earlier.bytes() && self.encoding() == earlier.encoding() {
             return None;
         }
         Some(match first_difference(&earlier.lines(), &self.lines())? {

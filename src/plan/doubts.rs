@@ -185,7 +185,7 @@ impl<'s, 'r> Unread<'s, 'r> {
         let named: HashMap<&str, &File> =
             other.things.values().flatten().map(|file| (file.name.as_str(), file)).collect();
         let moved = named.values().filter(|file| !own.contains(file.name.as_str()));
-        let moved: HashSet<&[u8]> = moved.map(|file| file.content.bytes()).collect();
+        let moved: HashSet<_> = moved.map(|file| &file.content).collect();
         let messages: HashSet<&str> = other.things.keys().map(|thing| thing.message).collect();
 
         // Two things may count different parts of one file.
@@ -195,7 +195,7 @@ impl<'s, 'r> Unread<'s, 'r> {
         };
         let difference = |thing: &Thing<'r>, file: &File| match counterpart(thing, file) {
             Some(theirs) => self.document(file).difference_from(other.document(theirs)),
-            None if moved.contains(file.content.bytes()) => None,
+            None if moved.contains(&file.content) => None,
             None => Some(Place { file: file.name.clone(), line: None, is_earlier: false }),
         };
 

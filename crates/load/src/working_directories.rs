@@ -66,7 +66,7 @@ fn names_from_outside(reader: &Reader<'_>, file: FileId, compose_file: &str) -> 
     if !reader.mentions(file, &[name]) {
         return false;
     }
-    let text = String::from_utf8_lossy(reader.sources.file(file).bytes());
+    let text = reader.sources.file(file).as_str();
     let mut paths = text.split(|c: char| !c.is_alphanumeric() && !"/._-".contains(c));
     paths.any(|written| written.ends_with(name) && is_in_other_folder(written, compose_file))
 }

@@ -28,7 +28,7 @@ pub struct Accepted {
 impl Accepted {
     /// Reads a line of the list in `folder`. `None` without a reason.
     pub fn parse(line: &str, folder: &str) -> Option<Accepted> {
-        let (entry, reason) = line.trim_start_matches('\u{feff}').trim().split_once(": ")?;
+        let (entry, reason) = line.trim().split_once(": ")?;
         let (code, name) = entry.split_once(' ')?;
         Some(Accepted {
             code: code.to_owned(),

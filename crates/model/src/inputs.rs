@@ -69,7 +69,7 @@ pub struct File {
     pub name: String,
     /// Its id, if it is among the sources.
     pub id: Option<FileId>,
-    /// Its bytes.
+    /// Its text and encoding.
     pub content: source::Content,
 }
 

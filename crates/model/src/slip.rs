@@ -1,6 +1,6 @@
 //! Mistakes in how the files of Ansible, Helm and Kustomize are written.
 
-use reading::source::Span;
+use reading::source::{FileEncoding, Span};
 
 /// One mistake in a file that feeds a node.
 #[derive(Debug, Clone)]
@@ -25,6 +25,8 @@ pub struct Slips {
 /// What is wrong.
 #[derive(Debug, Clone)]
 pub enum Mistake {
+    /// The program cannot decode the file.
+    Encoding(FileEncoding),
     /// The YAML does not parse, for this reason.
     Yaml(String),
     /// The same for an inventory in the form of INI.
@@ -88,7 +90,7 @@ impl Slip {
     /// Does the program certainly stop at it?
     pub fn is_refused(&self) -> bool {
         match self.mistake {
-            Mistake::Yaml(_) | Mistake::Ini(_) | Mistake::Jinja(_) => true,
+            Mistake::Encoding(_) | Mistake::Yaml(_) | Mistake::Ini(_) | Mistake::Jinja(_) => true,
             Mistake::Misspelt { kind, .. } => matches!(kind, NameKind::Keyword | NameKind::Field),
             Mistake::Repeated { .. } | Mistake::Lacks { .. } => false,
         }

@@ -71,7 +71,7 @@ impl Area {
         let mut texts = HashMap::default();
         for file in sources.ids().map(|file| sources.file(file)).filter(|file| file.rendering().is_none()) {
             if let Some(name) = self.name_of(file.name()).filter(|name| fs::is_file(name)) {
-                texts.insert(name, file.content().on_disk(file.bytes().to_owned()));
+                texts.insert(name, file.content().to_disk());
             }
         }
         texts

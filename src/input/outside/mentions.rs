@@ -2,6 +2,7 @@
 
 use reading::by_name;
 use reading::hash::{HashMap, HashSet};
+use reading::source::Content;
 use reading::source::{Files, Role, path, role_of};
 
 /// Those of the `candidates` that may be used together with one of the `targets`. `here` is the working directory.
@@ -47,7 +48,7 @@ impl Candidate {
         let is_opened = !is_env_file || path::file_name(&name) == ".env";
         let bytes = if is_opened { files.read(&name).unwrap_or_default() } else { Vec::new() };
 
-        let text = String::from_utf8_lossy(&bytes).replace('\\', "/");
+        let text = Content::decode(&bytes).body().replace('\\', "/");
         let words = text.split(|sign| sign != '/' && !is_in_word(sign));
         let paths =
             words.filter(|word| word.contains(['/', '.'])).chain(text.lines().filter_map(deployed_folder));

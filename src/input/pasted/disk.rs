@@ -70,7 +70,7 @@ impl Texts {
 /// The text as it is in `files`, which may have fixes or be an earlier revision.
 fn current<'p>(paste: &'p Paste, files: &dyn Files) -> Option<Cow<'p, Paste>> {
     let bytes = files.read(&paste.name).ok()?;
-    if bytes == paste.content.bytes() {
+    if bytes == paste.content.to_disk() {
         return Some(Cow::Borrowed(paste));
     }
     split(&paste.name, bytes).ok()?.map(Cow::Owned)

@@ -2,6 +2,7 @@
 
 use super::pattern::Pattern;
 use super::shape::Shape;
+use reading::source::without_mark;
 
 static QUOTE: Pattern = Pattern::new(r"^(?: {0,3}>)+ ?");
 static NUMBER: Pattern = Pattern::new(r"^\s*(\d{1,6})(?:[\t:-]| *[|│] ?|\.? )?");
@@ -84,7 +85,7 @@ impl<'t> Line<'t> {
 
 pub(super) fn read(text: &str) -> Vec<Line<'_>> {
     let mut lines: Vec<Line<'_>> = Vec::new();
-    let mut rest = text.trim_start_matches('\u{feff}');
+    let mut rest = without_mark(text);
     let mut number = 0;
     while !rest.is_empty() {
         let start = text.len() - rest.len();

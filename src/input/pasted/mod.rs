@@ -39,8 +39,6 @@ mod unread;
 mod versions;
 mod yaml;
 
-use std::borrow::Cow;
-
 use crate::failure::Failure;
 use caption::Hosts;
 use file::File;
@@ -87,14 +85,14 @@ pub(crate) fn is_document(name: &str) -> bool {
 
 /// `None` if it is one plain file, or has nothing that could be checked.
 fn split(name: &str, bytes: Vec<u8>) -> Result<Option<Paste>, Failure> {
-    let content = Content::from(bytes);
+    let content = Content::decode(&bytes);
     let text = readable(&content);
-    let lines = read_lines(&text);
-    let hosts = Hosts::new(&text);
+    let lines = read_lines(text);
+    let hosts = Hosts::new(text);
     let blocks::Found { pieces, has_too_many } = blocks::find(&hosts, &lines);
     let pieces = assemble(pieces);
     let is_cut_off = text.len() < content.bytes().len();
-    if is_one_file(&text, &lines, &pieces) && (!is_cut_off || starts_as_one_file(name, &text)) {
+    if is_one_file(text, &lines, &pieces) && (!is_cut_off || starts_as_one_file(name, text)) {
         return Ok(None);
     }
 
@@ -156,15 +154,10 @@ fn files(name: &str, setups: &[Vec<Piece<'_>>]) -> Vec<File> {
     files
 }
 
-/// The text up to the limit, with each character at the offset of its bytes. In other encodings, only ASCII is read.
-fn readable(content: &Content) -> Cow<'_, str> {
-    let bytes = content.bytes().get(..MOST_MEGABYTES * 1_000_000).unwrap_or(content.bytes());
-    let ascii = |byte: &u8| match byte {
-        0xa0 => ' ',
-        0x80.. => '?',
-        _ => char::from(*byte),
-    };
-    std::str::from_utf8(bytes).map_or_else(|_| bytes.iter().map(ascii).collect(), Cow::Borrowed)
+/// The text up to the limit.
+fn readable(content: &Content) -> &str {
+    let text = content.as_str();
+    text.get(..text.floor_char_boundary(MOST_MEGABYTES * 1_000_000)).unwrap_or(text)
 }
 
 /// Each with the shape that it has among its neighbours.

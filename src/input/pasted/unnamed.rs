@@ -27,20 +27,20 @@ pub(crate) fn name_all(names: &mut [String], texts: &[&[u8]]) {
 }
 
 fn usual_name(bytes: &[u8]) -> Option<&'static str> {
-    let content = Content::from(bytes.to_vec());
+    let content = Content::decode(bytes);
     let text = readable(&content);
-    let lines = read_lines(&text);
+    let lines = read_lines(text);
     let first = lines::filled(&lines).next()?.text.trim();
-    let pieces = assemble(blocks::find(&Hosts::new(&text), &lines).pieces);
+    let pieces = assemble(blocks::find(&Hosts::new(text), &lines).pieces);
 
     Some(match (pieces.first(), role_of_text(text.as_bytes())) {
         (_, Some(Role::Script)) => "commands.sh",
         _ if is_for_kraftlint(first) => config::NAME,
         _ if lines::filled(&lines).all(|line| line.shape == Shape::Variable) => VARIABLES,
         (Some(_), _) if pieces.iter().all(|piece| piece.kind == Kind::Log) => "kafka.log",
-        (Some(piece), _) if is_one_file(&text, &lines, &pieces) => names::usual_name(piece),
+        (Some(piece), _) if is_one_file(text, &lines, &pieces) => names::usual_name(piece),
         (None, Some(Role::Properties)) => "server.properties",
-        (None, _) if faults_in(&text, &Report::default()).is_some() => "kafka.log",
+        (None, _) if faults_in(text, &Report::default()).is_some() => "kafka.log",
         (None, role) if role.is_some() || first == "---" || first.starts_with("- ") => "kafka.yaml",
         _ => "text.txt",
     })

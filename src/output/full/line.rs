@@ -41,8 +41,7 @@ pub(super) fn draw(
                 let spaces = TAB - column % TAB;
                 out.extend(std::iter::repeat_n(' ', spaces));
                 column += spaces;
-            } else if at == 0 && c == '\u{feff}' {
-            } else {
+            } else if at >= view.file.content().mark_len() {
                 out.push(if is_control(c) { char::REPLACEMENT_CHARACTER } else { c });
                 column += columns(c);
             }
@@ -77,14 +76,9 @@ fn without_indent_if_long(
 
 /// The character at byte `at` and its length.
 fn character(view: &View<'_>, at: usize) -> (char, usize) {
-    let bytes = view.file.bytes();
-    let first = bytes.get(at).copied().unwrap_or(b' ');
-    if first.is_ascii() || !view.file.is_utf8() {
-        return (char::from(first), 1);
-    }
-    let end = (at + 4).min(bytes.len());
-    let chunk = bytes.get(at..end).and_then(|b| b.utf8_chunks().next()).map_or("", |c| c.valid());
-    chunk.chars().next().map_or((char::REPLACEMENT_CHARACTER, 1), |c| (c, c.len_utf8()))
+    let text = view.file.as_str();
+    let outside = if at < text.len() { char::REPLACEMENT_CHARACTER } else { ' ' };
+    text.get(at..).and_then(|rest| rest.chars().next()).map_or((outside, 1), |c| (c, c.len_utf8()))
 }
 
 /// The parts of a line that are shown: all of it if there is room, else windows around the marks.
@@ -136,10 +130,7 @@ fn backward(view: &View<'_>, mut at: usize, start: usize, room: usize) -> usize 
     let mut used = 0;
     while at > start {
         let mut before = at - 1;
-        while before > start
-            && view.file.is_utf8()
-            && view.file.bytes().get(before).is_some_and(|b| b & 0xc0 == 0x80)
-        {
+        while before > start && view.file.bytes().get(before).is_some_and(|b| b & 0xc0 == 0x80) {
             before -= 1;
         }
         used += columns(character(view, before).0);

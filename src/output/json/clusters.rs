@@ -203,8 +203,8 @@ fn node<'a>(node: &'a Node, report: &'a Report, settings: Option<(bool, &Views<'
         kind: e.kind,
         text: &e.text,
         file: e.span.map(|s| report.sources.name(report.sources.origin(s).file)),
-        start: e.span.map(|s| report.sources.origin(s).start),
-        end: e.span.map(|s| report.sources.origin(s).end),
+        start: e.span.map(|s| report.sources.reported(report.sources.origin(s)).start),
+        end: e.span.map(|s| report.sources.reported(report.sources.origin(s)).end),
         versions: names(e.versions),
     };
     let wanted = |(all, views): (bool, &Views<'_>)| {
@@ -266,8 +266,8 @@ fn connections<'a>(all: &'a [Connection], report: &'a Report) -> Vec<JsonConnect
     let connection = |c: &'a Connection| JsonConnection {
         asked: &c.asked,
         file: report.sources.name(report.sources.origin(c.span).file),
-        start: report.sources.origin(c.span).start,
-        end: report.sources.origin(c.span).end,
+        start: report.sources.reported(report.sources.origin(c.span)).start,
+        end: report.sources.reported(report.sources.origin(c.span)).end,
         node: c.answer.as_ref().map(|(node, _)| node.as_str()),
         listener: c.answer.as_ref().map(|(_, listener)| listener.as_str()),
         protocol: c.protocol.as_deref(),
@@ -304,8 +304,12 @@ fn setting<'a>(setting: &'a Setting, report: &'a Report, views: &Views<'_>) -> J
         value: views.value(&setting.key, &setting.value, setting.span),
         origin: setting.origin,
         file: setting.span.map(|s| report.sources.name(report.sources.origin(s).file)),
-        start: setting.span.map(|s| report.sources.origin(s).start),
-        end: setting.span.map(|s| report.sources.origin(s).end),
-        overrides: setting.overrides.iter().map(|span| place(report.sources.origin(*span))).collect(),
+        start: setting.span.map(|s| report.sources.reported(report.sources.origin(s)).start),
+        end: setting.span.map(|s| report.sources.reported(report.sources.origin(s)).end),
+        overrides: setting
+            .overrides
+            .iter()
+            .map(|span| place(report.sources.reported(report.sources.origin(*span))))
+            .collect(),
     }
 }

@@ -84,9 +84,9 @@ pub(in crate::output) fn diagnostic<'a>(
 }
 
 fn label<'a>(label: &'a Label, primary: bool, report: &'a Report, views: &Views<'_>) -> JsonLabel<'a> {
-    let Span { file, start, end } = label.span;
+    let Span { file, start, end } = report.sources.reported(label.span);
     let (line, column) = views.position(label.span);
-    let (end_line, end_column) = views.position(Span { file, start: end, end });
+    let (end_line, end_column) = views.position(Span { start: label.span.end, ..label.span });
     let message = plain(&label.message);
     JsonLabel {
         file: report.sources.name(file),
@@ -104,8 +104,8 @@ fn label<'a>(label: &'a Label, primary: bool, report: &'a Report, views: &Views<
 fn fix<'a>(fix: &'a Fix, report: &'a Report) -> JsonFix<'a> {
     let edit = |e: &'a engine::diagnostic::Edit| JsonEdit {
         file: report.sources.name(e.span.file),
-        start: e.span.start,
-        end: e.span.end,
+        start: report.sources.reported(e.span).start,
+        end: report.sources.reported(e.span).end,
         replacement: &e.replacement,
     };
     JsonFix {

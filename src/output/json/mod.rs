@@ -125,7 +125,7 @@ pub fn show(report: &Report, all: bool, out: &mut dyn io::Write) -> io::Result<(
     let doubts = report.clusters.iter().flat_map(|cluster| {
         cluster.doubts.iter().filter_map(|doubt| {
             let (aspect, place) = doubt.evidence()?;
-            let place = report.sources.origin(place);
+            let place = report.sources.reported(report.sources.origin(place));
             Some(JsonDoubt {
                 cluster: &cluster.name,
                 about: aspect.name(),

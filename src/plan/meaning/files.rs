@@ -80,7 +80,7 @@ fn targets<'r>(side: Side<'_, 'r>, content: &Content) -> Vec<&'r str> {
 
 /// The exporter often runs in a sidecar, so no option of the node points to its file.
 fn is_for_exporter(document: Document<'_>) -> bool {
-    let text = std::str::from_utf8(document.bytes()).unwrap_or_default();
+    let text = document.as_str();
     let mut top_lines = text.lines().filter(|line| line.starts_with(char::is_alphabetic));
     (text.contains("pattern") || text.contains("lowercaseOutput"))
         && top_lines.clone().next().is_some()
@@ -135,7 +135,7 @@ pub(super) fn builds_the_same(pair: &Pair<'_, '_>, part: &Changed<'_>) -> bool {
         return false;
     }
     let [old, new] =
-        files.map(|file| dockerfile::effective_steps(file.bytes(), &|name| is_known_variable(pair, name)));
+        files.map(|file| dockerfile::effective_steps(file.as_str(), &|name| is_known_variable(pair, name)));
     let releases = release_number(pair.old).zip(release_number(pair.new));
     let is_same = |(old, new): (&String, &String)| {
         old == new || releases.is_some_and(|(was, is)| old.replace(was, is) == *new)

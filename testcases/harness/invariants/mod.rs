@@ -11,6 +11,7 @@ mod command_spellings;
 mod consistent_counts;
 mod consistent_verdicts;
 mod corruption;
+mod encodings;
 mod escaped_output;
 mod file_layouts;
 mod file_order;
@@ -93,6 +94,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     trials.extend(harmless_additions::trials(subjects));
     trials.extend(saved_twins::trials(subjects));
     trials.extend(irrelevant_text::trials(subjects));
+    trials.extend(encodings::trials(subjects));
     trials.extend(advice::trials(subjects));
     trials.extend(output_schemas::trials(subjects));
     trials.extend(sample::of(transformations::trials()));

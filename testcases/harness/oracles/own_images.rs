@@ -42,7 +42,7 @@ fn compare(case: &Value) -> Result<bool, String> {
     let (_, model) = engine::lint(&files, &[".".to_owned()], &Settings::default());
     let [node] = &*model.nodes else { return Err(format!("{} nodes", model.nodes.len())) };
 
-    let text = engine::script::text_of(FileId(0), case["started"].as_str().unwrap().as_bytes());
+    let text = engine::script::text_of(FileId(0), case["started"].as_str().unwrap());
     let parsed = reading::properties::parse_text(text.slice());
     let real =
         BTreeMap::from_iter(parsed.properties.iter().map(|line| (line.key.as_str(), line.value.as_str())));

@@ -164,7 +164,7 @@ fn by_bash(commands: &str, folder: &str) -> BTreeMap<String, String> {
         .output()
         .unwrap();
     assert_eq!(ran.status.code(), Some(77), "bash does not get to the end of {commands}");
-    let text = engine::script::text_of(reading::source::FileId(0), &std::fs::read(file).unwrap());
+    let text = engine::script::text_of(reading::source::FileId(0), &std::fs::read_to_string(file).unwrap());
     let parsed = reading::properties::parse_text(text.slice());
     parsed.properties.iter().map(|p| (p.key.as_str().to_owned(), p.value.as_str().to_owned())).collect()
 }

@@ -77,7 +77,7 @@ fn agree(c: &mut Complaints) {
 }
 
 fn after_kraftlint(script: &str) -> Option<String> {
-    let text = |text: &str| text_of(FileId(0), text.as_bytes());
+    let text = |text: &str| text_of(FileId(0), text);
     let variables = [(text("HOST"), text("kafka-2"))];
     let shell = Shell { variables: &variables, has_no_others: true, repeats: true };
     let commands = shell.words(text(script).slice()).commands;

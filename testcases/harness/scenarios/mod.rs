@@ -12,6 +12,7 @@ mod data_locations;
 mod deleting_commands;
 mod dotenv_examples;
 mod dynamic_quorum;
+mod encodings;
 mod ephemeral_data;
 mod fail_on;
 mod fault_tolerance;
@@ -82,6 +83,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     trials.extend(text_that_does_not_run::trials());
     trials.extend(topic_edits::trials());
     trials.extend(fail_on::trials());
+    trials.extend(encodings::trials());
     trials.extend(data_locations::trials());
     trials.extend(ephemeral_data::trials());
     trials.extend(stages::trials());

@@ -112,7 +112,10 @@ pub(crate) fn spans(report: &Report, json: &View, complaints: &mut Complaints) {
                 complaints.add(format!("{what}: this file was not read"));
                 continue;
             };
-            let bytes = report.sources.file(id).bytes();
+            // Offsets count the bytes on disk, except in UTF-16.
+            let content = report.sources.file(id).content();
+            let bytes =
+                &if content.encoding().is_utf16() { content.bytes().to_vec() } else { content.to_disk() };
             let (start, end) = (offset(&label["start"]), offset(&label["end"]));
             complaints.check(start <= end && end <= bytes.len(), || format!("{what}: {start}..{end}"));
             let told = |line: &str, column: &str| {

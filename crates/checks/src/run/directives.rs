@@ -255,9 +255,9 @@ fn line_of(label: &Label, sources: &Sources) -> (FileId, usize) {
 
 /// Is the first line a shebang, or a comment for kraftlint?
 fn starts_with_comment(file: &File) -> bool {
-    let first = file.text(0..file.lines().get(1).map_or(file.bytes().len(), |end| *end as usize));
-    let first = first.trim_start_matches('\u{feff}');
-    first.starts_with("#!") || comment_signs::split(first).is_some()
+    let first =
+        file.text(file.line_start(0)..file.lines().get(1).map_or(file.bytes().len(), |end| *end as usize));
+    first.starts_with("#!") || comment_signs::split(&first).is_some()
 }
 
 /// One, or for a duplicate id one less than the lines that have it. Otherwise a third node would go unnoticed.
@@ -329,8 +329,7 @@ fn spoken_of(file: &File, start: u32) -> usize {
         let to = file.lines().get(n + 1).map_or(file.bytes().len(), |s| *s as usize);
         file.bytes().get(from..to).map(|bytes| (from, bytes.trim_ascii()))
     };
-    let before = line(own).and_then(|(from, _)| file.bytes().get(from..start as usize)).unwrap_or_default();
-    if !before.strip_prefix(b"\xef\xbb\xbf").unwrap_or(before).trim_ascii().is_empty() {
+    if !file.text(file.line_start(own)..start as usize).trim_ascii().is_empty() {
         return own;
     }
 

@@ -92,13 +92,7 @@ fn collide(a: &Edit, b: &Edit) -> bool {
 }
 
 fn fits_file(file: &File, edit: &Edit) -> bool {
-    let Some(old) = file.bytes().get(edit.span.range()) else { return false };
-    if file.is_utf8() {
-        // In UTF-8, bytes that are not valid text on their own start or end inside a character.
-        return std::str::from_utf8(old).is_ok()
-            && file.bytes().get(edit.span.end as usize).is_none_or(|b| b & 0xc0 != 0x80);
-    }
-    edit.replacement.chars().all(|c| u8::try_from(c).is_ok())
+    file.as_str().get(edit.span.range()).is_some() && file.encoding().encode(&edit.replacement).is_some()
 }
 
 /// A new line gets the same line end as the others in the file.
@@ -114,19 +108,15 @@ pub fn with_line_ends_of(file: &File, replacement: &str) -> String {
 
 /// The new contents on disk of `file` after `edits`, which are sorted and do not overlap.
 pub fn apply(file: &File, edits: &[Edit]) -> Vec<u8> {
-    let bytes = file.bytes();
-    let mut out = Vec::with_capacity(bytes.len());
+    let text = file.as_str();
+    let mut out = String::with_capacity(text.len());
     let mut at = 0;
     for edit in edits {
         let range = edit.span.range();
-        out.extend_from_slice(bytes.get(at..range.start).unwrap_or_default());
-        if file.is_utf8() {
-            out.extend_from_slice(edit.replacement.as_bytes());
-        } else {
-            out.extend(edit.replacement.chars().filter_map(|c| u8::try_from(c).ok()));
-        }
+        out.extend([text.get(at..range.start).unwrap_or_default(), &edit.replacement]);
         at = range.end;
     }
-    out.extend_from_slice(bytes.get(at..).unwrap_or_default());
-    file.content().on_disk(out)
+    out.push_str(text.get(at..).unwrap_or_default());
+    // A file stays as it is if its encoding lacks a new character.
+    file.encoding().encode(&out).unwrap_or_else(|| file.content().to_disk())
 }

@@ -114,6 +114,13 @@ pub fn says_kafka(text: &str) -> bool {
     starts.any(|at| text.get(at..at + 5).is_some_and(|word| word.eq_ignore_ascii_case("kafka")))
 }
 
+/// Returns `true` if `text` names Kafka or one of its central settings. NUL bytes between the letters are skipped.
+pub fn has_telltale_word(text: &str) -> bool {
+    const WORDS: [&str; 8] =
+        ["kafka", "kraft", "process.roles", "node.id", "broker", "listeners", "bootstrap", ".bytes"];
+    reading::words::contains_any(&text.replace('\0', "").to_ascii_lowercase(), &WORDS)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

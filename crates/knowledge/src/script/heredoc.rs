@@ -17,8 +17,8 @@ pub struct HereDocument {
 }
 
 /// Every here-document in a script.
-pub fn here_documents(file: FileId, bytes: &[u8]) -> Vec<HereDocument> {
-    here_documents_in(text_of(file, bytes).slice())
+pub fn here_documents(file: FileId, source: &str) -> Vec<HereDocument> {
+    here_documents_in(text_of(file, source).slice())
 }
 
 /// The same for a script that is inside another file.
@@ -178,7 +178,7 @@ mod tests {
             ("f() {\ncat <<EOF\nx=$1\nEOF\n}\nf 1; f 2", "x=?\n"),
             ("cat <<< word\n# cat <<EOF\ncat <<EOF\nno end", ""),
         ] {
-            let all: Vec<String> = here_documents(FileId(0), script.as_bytes())
+            let all: Vec<String> = here_documents(FileId(0), script)
                 .iter()
                 .map(|found| found.text.as_str().replace(HOLE, "?"))
                 .collect();

@@ -382,8 +382,8 @@ pub fn parse_makefile(makefile: &Text, read: &dyn Fn(&str) -> Option<String>) ->
 /// The commands of a shell script or a makefile if each unknown `${NAME:-default}` has its default.
 ///
 /// A command is listed as it is written, and again for each round of a loop and each call of a function.
-pub fn parse_with_defaults(file: FileId, name: &str, bytes: &[u8]) -> Script {
-    let text = text_of(file, bytes);
+pub fn parse_with_defaults(file: FileId, name: &str, source: &str) -> Script {
+    let text = text_of(file, source);
     let run = if is_makefile(name) { makefile::script_with_defaults } else { parse::run_with_defaults };
     let mut script = run(text.slice(), Shell::default());
     script.commands.extend(run(text.slice(), Shell { repeats: true, ..Shell::default() }).commands);
@@ -391,21 +391,21 @@ pub fn parse_with_defaults(file: FileId, name: &str, bytes: &[u8]) -> Script {
 }
 
 /// Parses a shell script, a systemd unit, a Quadlet or a makefile, which its `name` tells.
-pub fn parse_file(file: FileId, name: &str, bytes: &[u8]) -> Script {
+pub fn parse_file(file: FileId, name: &str, source: &str) -> Script {
     if name.ends_with(".service") || unit_of_drop_in(name).is_some() {
-        parse_unit(file, bytes)
+        parse_unit(file, source)
     } else if name.ends_with(".container") {
-        let words = quadlet::command(name, text_of(file, bytes).slice());
+        let words = quadlet::command(name, text_of(file, source).slice());
         Script {
-            comments: comment_lines(file, bytes),
+            comments: comment_lines(file, source),
             ..parse::run_argv(&words.unwrap_or_default(), Shell::default())
         }
     } else if is_makefile(name) {
-        let mut script = parse_makefile(&text_of(file, bytes), &|_| None);
-        script.comments = comment_lines(file, bytes);
+        let mut script = parse_makefile(&text_of(file, source), &|_| None);
+        script.comments = comment_lines(file, source);
         script
     } else {
-        parse_script(file, bytes)
+        parse_script(file, source)
     }
 }
 
@@ -415,8 +415,8 @@ pub fn is_shell_script(name: &str) -> bool {
 }
 
 /// Parses a shell script.
-pub fn parse_script(file: FileId, bytes: &[u8]) -> Script {
-    parse_words(text_of(file, bytes).slice())
+pub fn parse_script(file: FileId, source: &str) -> Script {
+    parse_words(text_of(file, source).slice())
 }
 
 /// Parses a health check: a list starts with CMD or CMD-SHELL, a string goes to the shell.
@@ -430,26 +430,26 @@ pub fn parse_health_test(words: &[Text]) -> Script {
 }
 
 /// Parses a systemd unit.
-pub fn parse_unit(file: FileId, bytes: &[u8]) -> Script {
-    Script { comments: comment_lines(file, bytes), ..unit::script(&[text_of(file, bytes)]) }
+pub fn parse_unit(file: FileId, source: &str) -> Script {
+    Script { comments: comment_lines(file, source), ..unit::script(&[text_of(file, source)]) }
 }
 
 /// Like [`parse_file`]. A unit goes on in its `drop_ins`.
 pub fn parse_source(sources: &Sources, file: FileId, drop_ins: &DropIns) -> Script {
     let Some(others) = drop_ins.get(&file) else {
-        return parse_file(file, sources.name(file), sources.file(file).bytes());
+        return parse_file(file, sources.name(file), sources.file(file).as_str());
     };
-    let all = || std::iter::once(&file).chain(others).map(|file| (*file, sources.file(*file).bytes()));
-    let texts: Vec<Text> = all().map(|(file, bytes)| text_of(file, bytes)).collect();
+    let all = || std::iter::once(&file).chain(others).map(|file| (*file, sources.file(*file).as_str()));
+    let texts: Vec<Text> = all().map(|(file, source)| text_of(file, source)).collect();
     Script {
-        comments: all().flat_map(|(file, bytes)| comment_lines(file, bytes)).collect(),
+        comments: all().flat_map(|(file, source)| comment_lines(file, source)).collect(),
         ..unit::script(&texts)
     }
 }
 
 /// Each `key=value` of a unit or a drop-in file.
-pub fn unit_settings(file: FileId, bytes: &[u8]) -> Vec<(String, Text)> {
-    unit::settings(text_of(file, bytes).slice())
+pub fn unit_settings(file: FileId, source: &str) -> Vec<(String, Text)> {
+    unit::settings(text_of(file, source).slice())
 }
 
 /// The drop-in files of the units that have some, in the order in which systemd reads them.
@@ -461,26 +461,15 @@ pub fn unit_of_drop_in(name: &str) -> Option<&str> {
 }
 
 /// The lines of a unit or a Dockerfile that only have a comment.
-pub fn comment_lines(file: FileId, bytes: &[u8]) -> Vec<Span> {
-    let text = text_of(file, bytes);
+pub fn comment_lines(file: FileId, source: &str) -> Vec<Span> {
+    let text = text_of(file, source);
     let lines = text.slice().split(b'\n').map(Slice::trim);
     lines.filter(|l| l.as_str().starts_with(['#', ';'])).map(Slice::span).collect()
 }
 
-/// The text of a script. Bytes that are not UTF-8 are replaced.
-pub fn text_of(file: FileId, bytes: &[u8]) -> Text {
-    let mut text = Text::at(Span::new(file, 0..bytes.len()));
-    let mut at = 0;
-    for chunk in bytes.utf8_chunks() {
-        let end = at + chunk.valid().len();
-        text.push_literal(chunk.valid(), Span::new(file, at..end), SHELL);
-        at = end;
-        for _ in chunk.invalid() {
-            text.push_decoded("\u{fffd}", Span::new(file, at..at + 1));
-            at += 1;
-        }
-    }
-    text
+/// The whole `source` of a script, with its place.
+pub fn text_of(file: FileId, source: &str) -> Text {
+    Text::literal(source, Span::new(file, 0..source.len()), SHELL)
 }
 
 const SHELL: Encoding = Encoding { base: Base::Shell, dollar: false, properties: None };

@@ -45,7 +45,7 @@ fn without(text: &Text, messages: fn(&Script, &str) -> Vec<Range<usize>>) -> Tex
     }
 
     // Parsed as a file of its own, its spans are offsets in the text.
-    let script = parse_script(text.file(), text.as_str().as_bytes());
+    let script = parse_script(text.file(), text.as_str());
     let mut cuts = messages(&script, text.as_str());
     cuts.extend(script.comments.iter().map(offsets));
     cuts.order_by_key(|cut| cut.start);
@@ -91,7 +91,7 @@ mod tests {
             ("echo a | nc x 1", "echo a | nc x 1"),
             ("echo a\n", "echo a"),
         ] {
-            let word = crate::script::text_of(FileId(0), text.as_bytes());
+            let word = crate::script::text_of(FileId(0), text);
             assert_eq!(super::without(&word, super::first_messages).as_str(), rest);
         }
     }

@@ -138,7 +138,7 @@ mod tests {
     use reading::source::FileId;
 
     fn parsed(text: &str) -> Script {
-        parse_script(FileId(0), text.as_bytes())
+        parse_script(FileId(0), text)
     }
 
     #[test]

@@ -4,7 +4,7 @@ use super::*;
 use reading::text::HOLE;
 
 fn script(s: &str) -> Script {
-    parse_script(FileId(0), s.as_bytes())
+    parse_script(FileId(0), s)
 }
 
 /// The commands as lines, with `?` for unknown parts and hosts before the command.
@@ -331,14 +331,14 @@ fn an_edit_knows_what_each_command_of_sed_replaces() {
 #[test]
 fn a_unit_is_the_script_that_it_amounts_to() {
     let unit = "[Service]\n# kept\nExecStart=-/k/bin/kafka-server-start.sh \\\n  ; why\n  /k/${F} --override node.id=%i\nEnvironment=F=a.properties B=1\n";
-    let script = parse_unit(FileId(0), unit.as_bytes());
+    let script = parse_unit(FileId(0), unit);
     let starts = script.server_starts();
     let start = starts.first().unwrap();
     assert_eq!(start.config.as_ref().unwrap().as_str(), "/k/a.properties");
     assert_eq!(start.id().unwrap().as_str(), HOLE.to_string());
     assert_eq!(unit.get(start.program.span().range()).unwrap(), "/k/bin/kafka-server-start.sh");
     let from_file = unit.replace("Environment=", "Environment=C=2\nEnvironmentFile=/etc/k\nX=");
-    let starts = parse_unit(FileId(0), from_file.as_bytes()).server_starts();
+    let starts = parse_unit(FileId(0), &from_file).server_starts();
     assert!(starts.first().unwrap().config.as_ref().unwrap().known().is_none());
 }
 
@@ -368,7 +368,7 @@ proptest! {
             prop_assert!(input.get(command.span.range()).is_some());
         }
         let _ = (found.formats(), found.docker_runs(), found.created_topics(), found.server_starts(), found.edits());
-        let unit = parse_unit(FileId(0), input.as_bytes());
+        let unit = parse_unit(FileId(0), &input);
         for command in &unit.commands {
             prop_assert!(input.get(command.span.range()).is_some());
         }
@@ -379,7 +379,7 @@ proptest! {
 fn recipes_of_a_makefile() {
     let makefile = "KAFKA ?= broker\nTOPICS = $(shell ls)\n\ntopics: up ## makes them\n\t@docker exec $(KAFKA) kafka-topics \\\n\t  --create --topic a$$X\n\
                     \t-rm ${TOPICS} $@\nup: ; docker compose up\n";
-    let script = parse_file(FileId(0), "dev/Makefile", makefile.as_bytes());
+    let script = parse_file(FileId(0), "dev/Makefile", makefile);
     assert_eq!(told(&script), ["broker: kafka-topics|--create|--topic|a?", "rm|?|?", "docker|compose|up"]);
     let span = script.commands.last().unwrap().words.first().unwrap().text.span();
     assert_eq!(makefile.get(span.range()), Some("docker"));

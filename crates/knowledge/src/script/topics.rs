@@ -39,7 +39,7 @@ mod tests {
 
     /// The name and the factor of each topic.
     fn made(script: &str) -> String {
-        let topics = parse_script(FileId(0), script.as_bytes()).created_topics();
+        let topics = parse_script(FileId(0), script).created_topics();
         let show = |t: &crate::script::CreateTopic| {
             let text = |t: &Option<reading::text::Text>| t.as_ref().map_or("-", |t| t.as_str()).to_owned();
             format!("{}={}", text(&t.name), text(&t.replication_factor))

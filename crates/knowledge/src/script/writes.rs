@@ -202,7 +202,7 @@ mod tests {
             ("echo x > /conf/a.yml", "", "conf/a.yml", false),
         ] {
             let mut created = Created::default();
-            created.add(folder, &parse_script(FileId(0), script.as_bytes()));
+            created.add(folder, &parse_script(FileId(0), script));
             assert_eq!(created.has(file), creates, "{script} {created:?}");
         }
     }

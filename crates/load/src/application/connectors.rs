@@ -46,7 +46,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
         .filter_map(|name| Some((name, *path::upwards(name).find_map(|folder| homes.get(folder))?)));
     for (name, worker) in files {
         // Most JSON is data, which need not stay in memory.
-        if !reader.files.read(name).is_ok_and(|bytes| has_any(&bytes, &["connector.class"])) {
+        if !reader.content(name).is_ok_and(|content| has_any(content.bytes(), &["connector.class"])) {
             continue;
         }
         let Ok(file) = reader.open(name) else { continue };

@@ -27,7 +27,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
 
 fn client(reader: &mut Reader<'_>, model: &Model, name: &str) -> Option<Client> {
     let file = reader.open(name).ok().filter(|file| reader.mentions(*file, &["localhost:", "127.0.0.1:"]))?;
-    let content = Some(reader.sources.file(file).content()).filter(|c| matches!(c, Content::Text(_)))?;
+    let content = reader.sources.file(file).content();
     let mut entries = if path::file_name(name).starts_with(".env") {
         in_dotenv(file, content)
     } else {

@@ -21,8 +21,7 @@ impl Projects {
         let Some((context, dockerfile)) = build.folder.as_deref().zip(build.file()) else { return };
         let Some((own, build_files)) = self.around(&dockerfile, context) else { return };
         let contents = build_files.iter().chain([&dockerfile]).filter_map(|name| reader.content(name).ok());
-        let text: String =
-            contents.map(|content| String::from_utf8_lossy(content.bytes()).into_owned()).collect();
+        let text: String = contents.map(|content| content.as_str().to_owned()).collect();
         let is_named = |project: &str| text.contains(project) || process.actions().mentions(project);
 
         let project_of = |file: &str| self.around(file, context).map(|(project, _)| project);

@@ -8,7 +8,6 @@ use crate::shared::program::{self, title};
 use crate::shared::settings_files::{is_yaml, read};
 use knowledge::kafka::voter;
 use knowledge::neighbour as programs;
-use reading::source::Content;
 
 /// Opens the files of JAAS and of proxies, for their syntax and for the doubts in them.
 pub(super) fn open_logins_and_proxies(reader: &mut Reader<'_>) {
@@ -54,12 +53,11 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<(Neighbour, Cl
 }
 
 fn may_be_one(reader: &Reader<'_>, name: &str, file: FileId) -> bool {
-    let Content::Text(text) = reader.sources.file(file).content() else { return false };
     if !reader.mentions(file, &["kafka"]) {
         return false;
     }
     if !is_yaml(name) {
-        return programs::may_read(name, text);
+        return programs::may_read(name, reader.sources.file(file).as_str());
     }
     !reader.is_manifest_or_workflow(file)
         && programs::may_read(

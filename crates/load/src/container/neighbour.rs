@@ -223,6 +223,9 @@ fn syntax_error(
     let is_read = |target: &str| program.files.contains(&target) && by_name::is_yaml(target);
     let source = container.mounts().find(|mount| is_read(mount.target.as_str()))?.beside()?;
     let tree = reader.open(source).ok().map(|file| reader.yaml(file))?;
+    if let Some(invalid) = reader.sources.file(tree.file()).content().first_invalid() {
+        return Some((Span::new(tree.file(), invalid), "this is not UTF-8 text".to_owned()));
+    }
     let is_template = reader.says(tree.file(), &["{{", "{%", "${"]);
     tree.problems().iter().find_map(|problem| match problem {
         yaml::Problem::Syntax { message, .. } if !is_template => Some((tree.place(problem), message.clone())),

@@ -32,7 +32,7 @@ impl Commands<'_> {
     fn on_host(&mut self) {
         let dirs = on_machine(self.model, self.node);
         for file in self.node.starts.iter().map(|start| start.span.file) {
-            let code = script::text_of(file, self.reader.sources.file(file).bytes());
+            let code = script::text_of(file, self.reader.sources.file(file).as_str());
             let unknown = self.add(&self.reader.script(file), &[code], &dirs);
             self.found.unknown_commands.extend(unknown);
         }

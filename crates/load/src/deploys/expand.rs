@@ -80,16 +80,12 @@ fn script_text(cx: &Context<'_>, file: FileId, parsed: &Script, arguments: Optio
 }
 
 fn text_of(reader: &Reader<'_>, file: FileId) -> Text {
-    script::text_of(file, reader.sources.file(file).bytes())
+    script::text_of(file, reader.sources.file(file).as_str())
 }
 
 /// Each file with functions that the script always sources, with the place of that command.
 fn libraries(reader: &Reader<'_>, file: FileId, script: &Script) -> Vec<(Span, FileId)> {
     let (sources, mut found) = (&reader.sources, Vec::new());
-    // The places of the commands are only offsets into the text if no byte was replaced.
-    if str::from_utf8(sources.file(file).bytes()).is_err() {
-        return found;
-    }
     for command in &script.commands {
         let is_in_own_shell = !command.is_conditional && script::subshells_of(command).is_empty();
         if !matches!(command.program(), "." | "source") || !is_in_own_shell {

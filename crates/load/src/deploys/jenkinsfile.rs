@@ -51,7 +51,7 @@ struct Scanner<'t> {
 }
 
 pub(super) fn read(sources: &Sources, file: FileId) -> Routine {
-    let text = script::text_of(file, sources.file(file).bytes());
+    let text = script::text_of(file, sources.file(file).as_str());
     let mut scanner = Scanner {
         text: text.slice(),
         outer: Vec::new(),

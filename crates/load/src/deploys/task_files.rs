@@ -23,7 +23,7 @@ pub(super) fn npm_scripts(sources: &Sources, tree: &Tree) -> Vec<Routine> {
 }
 
 pub(super) fn recipes(sources: &Sources, file: FileId) -> Vec<Routine> {
-    let text = script::text_of(file, sources.file(file).bytes());
+    let text = script::text_of(file, sources.file(file).as_str());
     let lines = Vec::from_iter(text.slice().split(b'\n').filter(|line| !line.trim().is_empty()));
 
     let mut routines = Vec::new();

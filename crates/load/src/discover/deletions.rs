@@ -20,9 +20,8 @@ pub(crate) fn read(files: &dyn Files, roots: &[String]) -> Deletions {
 
     let mut accepted = Vec::new();
     for list in lists {
-        let Ok(bytes) = files.read(&list) else { continue };
-        let text = String::from_utf8_lossy(&bytes);
-        accepted.extend(text.lines().filter_map(|line| Accepted::parse(line, path::parent(&list))));
+        let Ok(content) = files.content(&list) else { continue };
+        accepted.extend(content.body().lines().filter_map(|line| Accepted::parse(line, path::parent(&list))));
     }
     Deletions { accepted, folders: folders.into_iter().map(str::to_owned).collect() }
 }

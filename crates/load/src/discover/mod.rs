@@ -101,7 +101,7 @@ fn by_content(reader: &mut Reader<'_>, roots: &[String]) -> Vec<(Candidate, File
         if !path::upwards(&path).any(|folder| roots.contains(folder)) {
             continue;
         }
-        let Some(role) = files.read(&path).ok().and_then(|bytes| role_by_content(&path, &bytes.into()))
+        let Some(role) = reader.content(&path).ok().and_then(|content| role_by_content(&path, &content))
         else {
             continue;
         };

@@ -40,9 +40,9 @@ pub(crate) fn find(
         let content = reader.sources.file(*file).content().clone();
         let (texts, more, scripts) = match candidate.role {
             Role::Script => (
-                script::here_documents(*file, content.bytes()),
+                script::here_documents(*file, content.as_str()),
                 None,
-                vec![Shell::default().unrolled(script::text_of(*file, content.bytes()).slice())],
+                vec![Shell::default().unrolled(script::text_of(*file, content.as_str()).slice())],
             ),
             Role::Yaml => {
                 let values = objects.values(reader, *file);

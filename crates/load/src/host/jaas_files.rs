@@ -16,7 +16,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &mut Model) {
     }
 
     let mut files = reader.files.listed(&|name| name.contains("jaas") || name.ends_with(".conf"));
-    files.retain(|file| reader.files.read(file).is_ok_and(|text| has_any(&text, &["KafkaServer"])));
+    files.retain(|file| reader.content(file).is_ok_and(|text| has_any(text.bytes(), &["KafkaServer"])));
     let setups = Setups::around(model.nodes.iter().map(|node| node.folder.as_str()));
     let reach = setups.reach(files.iter().map(String::as_str));
 

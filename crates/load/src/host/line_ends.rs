@@ -12,12 +12,12 @@ pub(super) fn saved(files: &dyn Files, source: &File) -> Option<Saved> {
     }
 
     let first = content.bytes().split(|b| *b == b'\n').next()?;
-    if content.utf16().is_some() {
+    if content.encoding().is_utf16() {
         Some(Saved::Utf16)
     } else if first.ends_with(b"\r") && !is_template(name) && !is_converted(files, name) {
         Some(Saved::Crlf)
     } else {
-        first.starts_with(b"\xef\xbb\xbf#!").then_some(Saved::WithMark)
+        (content.mark_len() > 0 && content.body().starts_with("#!")).then_some(Saved::WithMark)
     }
 }
 
@@ -40,10 +40,10 @@ fn is_converted(files: &dyn Files, file: &str) -> bool {
 fn attributes(files: &dyn Files, file: &str) -> Vec<String> {
     let mut found = Vec::new();
     for folder in path::folders_above(file) {
-        let bytes = files.read(&path::child(folder, ".gitattributes")).unwrap_or_default();
+        let Ok(content) = files.content(&path::child(folder, ".gitattributes")) else { continue };
         let below = file.get(folder.len()..).unwrap_or_default().trim_start_matches('/');
 
-        for line in String::from_utf8_lossy(&bytes).lines().rev() {
+        for line in content.body().lines().rev() {
             let mut words = line.split_ascii_whitespace();
             if Glob::new(words.next().unwrap_or_default()).is_ok_and(|glob| glob.matches(below)) {
                 found.extend(words.rev().map(str::to_owned));

@@ -19,7 +19,7 @@ pub(super) fn read(reader: &Reader<'_>, file: FileId, starts: Vec<Start>, is_for
     ScriptFile {
         file,
         settings: units
-            .flat_map(|file| script::unit_settings(*file, reader.sources.file(*file).bytes()))
+            .flat_map(|file| script::unit_settings(*file, reader.sources.file(*file).as_str()))
             .collect(),
         is_for_kafka,
         is_executable: reader.files.is_executable(source.name()),

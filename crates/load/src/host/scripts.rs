@@ -47,7 +47,7 @@ pub(crate) fn scripts(
         let possible = match script::is_shell_script(&candidate.path) {
             _ if script.edits.is_empty() && !parsed.mentions(".properties") => Vec::new(),
             true => {
-                Shell::default().unrolled(script::text_of(*file, content.bytes()).slice()).possible_edits()
+                Shell::default().unrolled(script::text_of(*file, content.as_str()).slice()).possible_edits()
             }
             false => parsed.possible_edits(),
         };
@@ -71,7 +71,7 @@ pub(crate) fn scripts(
             && !reader.in_containers.contains(file)
             && !parsed.mentions_any(&templates)
         {
-            follow(reader, model, &script::text_of(*file, content.bytes()), &mut script);
+            follow(reader, model, &script::text_of(*file, content.as_str()), &mut script);
         }
         out.push(ScriptFile { folder, script });
     }

@@ -159,7 +159,7 @@ fn jaas_file(
 fn use_jaas_files_beside(reader: &mut Reader<'_>, model: &mut Model) {
     let mut by_folder: HashMap<String, Vec<String>> = HashMap::default();
     for name in reader.files.listed(&|name| name.contains("jaas") && !by_name::is_sample(name)) {
-        if reader.files.read(&name).is_ok_and(|text| has_any(&text, &["KafkaServer"])) {
+        if reader.content(&name).is_ok_and(|text| has_any(text.bytes(), &["KafkaServer"])) {
             by_folder.entry(path::parent(&name).to_owned()).or_default().push(name);
         }
     }
@@ -181,8 +181,8 @@ fn finished_jaas_file(text: Text) -> Option<JaasFile> {
 
 /// What the script writes to the file `path`, if it does so exactly once.
 fn in_script(reader: &Reader<'_>, start: &ServerStart, path: &str) -> Option<Text> {
-    let bytes = reader.sources.file(start.span.file).bytes();
-    let mut documents = script::here_documents(start.span.file, bytes).into_iter();
+    let text = reader.sources.file(start.span.file).as_str();
+    let mut documents = script::here_documents(start.span.file, text).into_iter();
     let document = documents.find(|document| document.command.contains(path) && !document.is_appended)?;
     // Once there, and once in the option for Java.
     (reader.code(start.span.file).as_str().matches(path).count() == 2).then_some(document.text)

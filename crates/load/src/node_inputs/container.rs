@@ -168,7 +168,7 @@ fn add_build(opener: &Opener<'_>, build: &Build, place: Span, parts: &mut Parts)
     let text = match (&build.inline, opener.file(&name)) {
         (Some(inline), _) => inline.clone(),
         (None, Ok(file)) => {
-            let text = Text::decoded(String::from_utf8_lossy(file.content.bytes()), place);
+            let text = Text::decoded(file.content.as_str(), place);
             Subject::Dockerfile.add_to(parts, Part::new(Content::File(file), Takes::Restart));
             text
         }

@@ -72,7 +72,7 @@ impl<'r> Opener<'r> {
         }
         let bytes = self.reader.files.read(name)?;
         self.bytes.set(self.bytes.get() + bytes.len());
-        Ok(File { name: name.to_owned(), id: None, content: bytes.into() })
+        Ok(File { name: name.to_owned(), id: None, content: reading::source::Content::decode(&bytes) })
     }
 
     fn folder(&self, folder: &str, place: Span, takes: Takes) -> Option<Part> {

@@ -72,7 +72,7 @@ fn of_overlay(opener: &Opener<'_>, objects: &Objects, unrelated: &Unrelated<'_>,
     let mut all = Vec::new();
     for layer in layers {
         let kept = unrelated.kustomization(File::of(sources, layer));
-        let text = String::from_utf8_lossy(kept.content.bytes()).into_owned();
+        let text = kept.content.as_str().to_owned();
         let mut names = named_in(&kept.name, &reading::comments::blank(&kept.name, &text));
 
         // Its resources are read without it.

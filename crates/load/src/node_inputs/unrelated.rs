@@ -164,7 +164,7 @@ pub(super) fn chart(reader: &Reader<'_>, files: Vec<File>) -> Vec<File> {
         .iter()
         .filter(|file| is_server(file) || file.name.ends_with(".tpl") || file.name.ends_with("Chart.yaml"))
     {
-        let text = String::from_utf8_lossy(file.content.bytes());
+        let text = file.content.as_str();
         words.extend(text.split(|c: char| !c.is_alphanumeric() && !"-_".contains(c)).map(str::to_owned));
     }
 
@@ -210,5 +210,5 @@ fn without(file: File, places: &[Span]) -> File {
             part.iter_mut().filter(|byte| **byte != b'\n').for_each(|byte| *byte = b' ');
         }
     }
-    File { content: bytes.into(), ..file }
+    File { content: file.content.with_text(&String::from_utf8_lossy(&bytes)), ..file }
 }

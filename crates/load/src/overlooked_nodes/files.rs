@@ -32,6 +32,16 @@ pub(super) fn open_rest(reader: &mut Reader<'_>) {
             reader.sources.share(&name, content);
         }
     }
+
+    // No search finds a word in these files. KL001 names those that are among the sources.
+    for name in reader.full_of_nuls.take() {
+        if let Ok(content) = reader.content(&name)
+            && knowledge::kafka::mention::has_telltale_word(content.as_str())
+            && !files.is_ignored(&name)
+        {
+            reader.sources.share(&name, content);
+        }
+    }
 }
 
 fn may_have_settings(name: &str) -> bool {

@@ -38,7 +38,7 @@ fn used_by(reader: &mut Reader<'_>, build: &Build) -> Vec<Text> {
     let Some((built, file)) = dockerfiles::read(reader, build) else { return Vec::new() };
     let mut images = vec![built.base];
     if let Some(file) = file {
-        images.extend(dockerfile::named_images(file, reader.sources.file(file).bytes()));
+        images.extend(dockerfile::named_images(file, reader.sources.file(file).as_str()));
     }
     images
 }

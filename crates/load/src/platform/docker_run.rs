@@ -17,6 +17,7 @@ use memchr::memmem;
 use model::Platform;
 use reading::compose::{self, Attachment, Network, Project, Service, Volume};
 use reading::container::{ENV_FILE, OtherOption, Words, env_file_option};
+use reading::source::without_mark;
 use reading::text::HOLE;
 
 /// The network of containers that name none.
@@ -99,7 +100,8 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<
         Role::Script if !may_run(bytes) && !reader.mentions(file, &["[Container]"]) => return Vec::new(),
         Role::Script => {
             let script = reader.script(file);
-            let text = script::is_shell_script(&candidate.path).then(|| script::text_of(file, bytes));
+            let text = script::is_shell_script(&candidate.path)
+                .then(|| script::text_of(file, reader.sources.file(file).as_str()));
             return vec![text.and_then(|text| repeated(&script, &text)).map_or(script, Arc::new)];
         }
         Role::Yaml if pipelines::top(&candidate.path).is_some() && may_run(bytes) => {
@@ -237,7 +239,7 @@ fn read_env_files(reader: &mut Reader<'_>, folder: &str, run: &mut DockerRun) {
     let lines = files.iter().flat_map(|file| file.slice().split(b'\n')).map(|line| {
         let text = line.as_str();
         line.range(
-            text.len() - text.trim_start_matches(['\u{feff}', ' ', '\t']).len()
+            text.len() - without_mark(text).trim_start_matches([' ', '\t']).len()
                 ..text.trim_end_matches('\r').len(),
         )
     });

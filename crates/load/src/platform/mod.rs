@@ -87,7 +87,7 @@ fn note(reader: &mut Reader<'_>, file: FileId, what: &str) {
     let comments = match role_of(source.name()) {
         _ if !source.may_have_directive() => Vec::new(),
         Some(Role::Yaml) => reader.yaml(file).comments().to_vec(),
-        _ => script::comment_lines(file, source.bytes()),
+        _ => script::comment_lines(file, source.as_str()),
     };
     reader.log.note(source.name(), true, what);
     reader.log.comments.extend(comments);

@@ -10,7 +10,6 @@ use knowledge::image;
 use knowledge::neighbour::variables::names_servers;
 use model::{Platform, STEPS};
 use reading::compose::{self, Network, Project, Service};
-use reading::source::Content;
 use reading::yaml::NodeId;
 
 pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Deployment> {
@@ -20,8 +19,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
         let is_github = path::parent(&candidate.path).ends_with("/workflows")
             || path::parent(&candidate.path) == "workflows";
         let source = reader.sources.file(*file);
-        let Content::Text(text) = source.content() else { continue };
-        if !(is_gitlab || is_github) || !text.contains("services:") {
+        if !(is_gitlab || is_github) || !source.as_str().contains("services:") {
             continue;
         }
         let tree = reader.yaml(*file);

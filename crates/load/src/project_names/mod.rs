@@ -187,7 +187,7 @@ impl Project<'_, '_> {
             || reader.options.compose.env.iter().any(|(name, _)| name == PROJECT_NAME)
             || env_files
                 .iter()
-                .any(|file| reading::compose::names_project(reader.sources.file(*file).bytes()))
+                .any(|file| reading::compose::names_project(reader.sources.file(*file).content()))
             || files.iter().any(has_key)
     }
 

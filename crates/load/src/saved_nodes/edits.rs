@@ -71,7 +71,7 @@ fn may_deploy(reader: &Reader<'_>, file: &str, name: &str) -> bool {
         return false;
     }
     by_name::is_among_deployers(name)
-        || reader.files.read(file).is_ok_and(|text| has_any(&text.to_ascii_lowercase(), &TEXT_SIGNS))
+        || reader.content(file).is_ok_and(|text| has_any(&text.bytes().to_ascii_lowercase(), &TEXT_SIGNS))
 }
 
 /// A source that was edited, added or deleted, unless the saved files have changed, too.

@@ -85,7 +85,7 @@ fn instructions(reader: &Reader<'_>, name: &str) -> Option<String> {
 
     let code = match reader.sources.find(name) {
         Some(file) => reader.code(file).as_str().to_owned(),
-        None => comments::blank(name, &String::from_utf8_lossy(content.bytes())).into_owned(),
+        None => comments::blank(name, content.as_str()).into_owned(),
     };
     contains_any(&code, signs).then(|| code.replace("\\\n", " "))
 }

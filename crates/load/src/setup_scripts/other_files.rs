@@ -85,7 +85,7 @@ fn collect(
 fn started_paths(reader: &Reader<'_>, script: &ScriptFile) -> Vec<Text> {
     let mut starts = script.actions.server_starts();
     if script.settings.is_empty() && reader.mentions(script.file, &["ExecStart"]) {
-        for document in script::here_documents(script.file, reader.sources.file(script.file).bytes()) {
+        for document in script::here_documents(script.file, reader.sources.file(script.file).as_str()) {
             starts.extend(script::unit_script(&[document.text]).server_starts());
         }
     }

@@ -153,5 +153,5 @@ pub(super) fn unrolled(reader: &Reader<'_>, file: FileId) -> Script {
     if !script::is_shell_script(source.name()) {
         return Script::clone(&reader.script(file));
     }
-    script::Shell::default().unrolled(script::text_of(file, source.bytes()).slice()).without_messages()
+    script::Shell::default().unrolled(script::text_of(file, source.as_str()).slice()).without_messages()
 }

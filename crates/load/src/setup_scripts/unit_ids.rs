@@ -62,7 +62,7 @@ fn look_up(reader: &mut Reader<'_>, model: &Model, node: &Node, id: &ClusterId) 
             reader
                 .log
                 .comments
-                .extend(script::comment_lines(value.file(), reader.sources.file(value.file()).bytes()));
+                .extend(script::comment_lines(value.file(), reader.sources.file(value.file()).as_str()));
             return id_with_value(&placeholder::unknown(&plain_value(value)?));
         }
     }

@@ -44,12 +44,8 @@ impl BuildContext {
         let mut names = of_dockerfile.chain([path::child(&self.folder, ".dockerignore")]);
         let Some(name) = names.find(|name| files.kind(name) == Kind::File) else { return Vec::new() };
 
-        let bytes = files.read(&name).unwrap_or_default();
-        String::from_utf8_lossy(&bytes)
-            .trim_start_matches('\u{feff}')
-            .lines()
-            .filter_map(parse_line)
-            .collect()
+        let Ok(content) = files.content(&name) else { return Vec::new() };
+        content.body().lines().filter_map(parse_line).collect()
     }
 }
 

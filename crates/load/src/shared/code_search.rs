@@ -55,12 +55,12 @@ fn search(reader: &Reader<'_>, name: &str) -> Option<Searched> {
 }
 
 fn look_at(name: &str, content: Content) -> Option<Searched> {
-    let lower = content.bytes().to_ascii_lowercase();
-    if !SIGNS.iter().any(|sign| sign.find(&lower).is_some()) && !has_limit(content.bytes()) {
+    let lower = content.as_str().to_ascii_lowercase();
+    if !SIGNS.iter().any(|sign| sign.find(lower.as_bytes()).is_some()) && !has_limit(content.bytes()) {
         return None;
     }
-    let is_about_kafka = has_any(&lower, &OF_CLIENTS)
-        && speaks_of_kafka(&comments::blank(name, &String::from_utf8_lossy(&lower)));
+    let is_about_kafka =
+        has_any(lower.as_bytes(), &OF_CLIENTS) && speaks_of_kafka(&comments::blank(name, &lower));
     Some(Searched { content, is_about_kafka })
 }
 

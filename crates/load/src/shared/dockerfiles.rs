@@ -15,9 +15,9 @@ pub(crate) fn read(reader: &mut Reader<'_>, build: &Build) -> Option<(Built, Opt
     let file = reader.open(&existing_name(files, build.file()?)).ok()?;
     let source = reader.sources.file(file);
     if source.may_have_directive() {
-        reader.log.comments.extend(script::comment_lines(file, source.bytes()));
+        reader.log.comments.extend(script::comment_lines(file, source.as_str()));
     }
-    Some((dockerfile::read_file(file, source.bytes(), build, &is_folder)?, Some(file)))
+    Some((dockerfile::read_file(file, source.as_str(), build, &is_folder)?, Some(file)))
 }
 
 /// The path `name` of a Dockerfile, or its other spelling if only that exists: Docker also takes `dockerfile`, and Podman `Containerfile`.

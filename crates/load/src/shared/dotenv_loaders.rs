@@ -36,7 +36,7 @@ impl DotenvLoaders {
         for path in distinct(paths) {
             let Ok(content) = reader.content(&path) else { continue };
             if has_any(content.bytes(), &[".env", "dotenv"]) {
-                loaders.extend(Loader::of(reader, path, &String::from_utf8_lossy(content.bytes())));
+                loaders.extend(Loader::of(reader, path, content.as_str()));
             }
         }
         DotenvLoaders(loaders)

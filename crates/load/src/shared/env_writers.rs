@@ -62,7 +62,7 @@ impl WrittenVariables {
             let mut paths =
                 path::folders_above(reader.sources.name(file)).map(|folder| path::join(folder, word));
             let Some(content) = paths.find_map(|path| reader.content(&path).ok()) else { continue };
-            written.add_assignments(&comments::blank(".env", &String::from_utf8_lossy(content.bytes())));
+            written.add_assignments(&comments::blank(".env", content.as_str()));
             written.has_known_source = true;
         }
         Some(written)

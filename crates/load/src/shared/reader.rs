@@ -63,6 +63,8 @@ pub(crate) struct Reader<'a> {
     pub(crate) deliveries: HashMap<String, Vec<Delivery>>,
     /// The source files that were searched; `None` for those without any sign.
     pub(super) searched: RefCell<HashMap<String, Option<Searched>>>,
+    /// The files that were looked at, and are probably UTF-16 without a byte order mark.
+    pub(crate) full_of_nuls: RefCell<std::collections::BTreeSet<String>>,
 }
 
 /// A source file that may matter.
@@ -96,6 +98,7 @@ impl<'a> Reader<'a> {
             rendered: Rendered::default(),
             deliveries: HashMap::default(),
             searched: RefCell::default(),
+            full_of_nuls: RefCell::default(),
         }
     }
 
@@ -139,7 +142,11 @@ impl<'a> Reader<'a> {
         match (self.sources.find(name), self.searched.borrow().get(name)) {
             (Some(file), _) => Ok(self.sources.file(file).content().clone()),
             (None, Some(Some(found))) => Ok(found.content.clone()),
-            _ => self.files.read(name).map(Content::from),
+            _ => self.files.content(name).inspect(|content| {
+                if content.is_full_of_nuls() {
+                    self.full_of_nuls.borrow_mut().insert(name.to_owned());
+                }
+            }),
         }
     }
 
@@ -159,13 +166,8 @@ impl<'a> Reader<'a> {
     pub(crate) fn code(&self, file: FileId) -> Text {
         let source = self.sources.file(file);
         let blank = || {
-            // One sign for each byte that is not UTF-8 keeps all places.
-            let mut text = String::new();
-            for chunk in source.bytes().utf8_chunks() {
-                text.extend([chunk.valid(), &"?".repeat(chunk.invalid().len())]);
-            }
-            let place = Span::new(file, 0..text.len());
-            let text = comments::blank(source.name(), &text);
+            let place = Span::new(file, 0..source.bytes().len());
+            let text = comments::blank(source.name(), source.as_str());
             let scripts =
                 if has_any(text.as_bytes(), &code::PROSE) { self.scripts_in(file) } else { Vec::new() };
             Text::literal(code::without_prose(&text, file, &scripts), place, Encoding::default())
@@ -186,7 +188,7 @@ impl<'a> Reader<'a> {
             Some(Role::Yaml) => return self.scripts_with(Role::Yaml, file, &code::PROSE),
             _ if by_name::has_shebang(source.bytes()) => return vec![self.script(file)],
             _ if by_name::dockerfile_variant(path::file_name(source.name())).is_some() => {
-                dockerfile::scripts(file, source.bytes())
+                dockerfile::scripts(file, source.as_str())
             }
             _ => Vec::new(),
         };
@@ -275,27 +277,12 @@ impl<'a> Reader<'a> {
         Arc::clone(self.whole_scripts.borrow_mut().entry(file).or_insert_with(parse))
     }
 
-    /// All of the file at `name`, if it is text. A byte that is not UTF-8 is read as Latin-1, as Kafka does.
+    /// All of the file at `name`, if it is text.
     pub(crate) fn text(&mut self, name: &str) -> Option<Text> {
         let file = self.open(name).ok()?;
-        let bytes = self.sources.file(file).bytes();
-        let (mut text, mut at) = (Text::at(Span::new(file, 0..bytes.len())), 0);
-        if bytes.contains(&0) {
-            return None;
-        }
-        for chunk in bytes.utf8_chunks() {
-            text.push_literal(
-                chunk.valid(),
-                Span::new(file, at..at + chunk.valid().len()),
-                Encoding::default(),
-            );
-            at += chunk.valid().len();
-            for byte in chunk.invalid() {
-                text.push_decoded(&char::from(*byte).to_string(), Span::new(file, at..at + 1));
-                at += 1;
-            }
-        }
-        Some(text)
+        let text = self.sources.file(file).as_str();
+        (!text.contains('\0'))
+            .then(|| Text::literal(text, Span::new(file, 0..text.len()), Encoding::default()))
     }
 
     /// The property file at `name`, parsed.
@@ -303,6 +290,9 @@ impl<'a> Reader<'a> {
         // The target of a link is not a second file.
         let target = self.files.target(name);
         let file = self.open(target.as_deref().unwrap_or(name))?;
+        if self.sources.file(file).content().is_full_of_nuls() {
+            return Err(ReadError::Other("it contains NUL bytes".to_owned()));
+        }
         Ok((file, self.parse(file)))
     }
 

@@ -205,7 +205,7 @@ pub(super) fn unit(sources: &Sources, file: FileId, script: &Script) -> Routine 
     let step = |commands| Step::of(Script { commands, ..Script::default() });
     let mut shell = Shell { origin: Origin::Unit, steps: vec![step(variables)], ..Shell::default() };
 
-    for (key, value) in script::unit_settings(file, sources.file(file).bytes()) {
+    for (key, value) in script::unit_settings(file, sources.file(file).as_str()) {
         match key.as_str() {
             "WorkingDirectory" => shell.folder = value.to_string(),
             "ExecStop" | "ExecStopPost" => shell.steps.push(Step::of(script::parse_words(value.slice()))),

@@ -15,10 +15,16 @@ pub(crate) fn is_yaml(name: &str) -> bool {
 /// The settings in the file `name`; `None` if it is not there.
 pub(crate) fn read(reader: &mut Reader<'_>, name: &str) -> Option<Vec<Setting>> {
     let file = reader.open(name).ok()?;
-    let source = reader.sources.file(file);
-    let Content::Text(text) = source.content() else { return None };
+    let content = reader.sources.file(file).content();
+    if content.is_binary() || content.is_full_of_nuls() {
+        return None;
+    }
     if !is_yaml(name) {
-        return Some(in_text(&Text::literal(&**text, Span::new(file, 0..text.len()), Encoding::default())));
+        return Some(in_text(&Text::literal(
+            content.body(),
+            Span::new(file, content.mark_len()..content.bytes().len()),
+            Encoding::default(),
+        )));
     }
     let entries = framework::settings(&reader.yaml(file));
     Some(entries.into_iter().map(|entry| in_file(entry.key, entry.value, true)).collect())
@@ -32,7 +38,7 @@ pub(crate) fn in_content(name: &str, text: &Text) -> Vec<Setting> {
 /// The settings in a text in YAML, such as a whole file in a variable; none if a part of it is unknown.
 pub(crate) fn in_yaml(text: &Text) -> Vec<Setting> {
     let Some(known) = text.known() else { return Vec::new() };
-    let tree = yaml::parse(text.file(), &Content::Text(known.into()), false);
+    let tree = yaml::parse(text.file(), &Content::utf8(known), false);
     // The tree counts from the start of the text.
     let at = |span: Span| text.slice().range(span.start as usize..span.end as usize).span();
     let placed = |own: &Text| Text::decoded(own.as_str(), at(own.span()));

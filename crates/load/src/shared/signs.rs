@@ -4,6 +4,7 @@ use std::ops::Range;
 use std::sync::LazyLock;
 
 use memchr::memmem::{self, Finder};
+use reading::source::without_mark;
 
 use super::reader::has_any;
 use knowledge::image::variable::prefixes;
@@ -84,7 +85,7 @@ pub(crate) fn lines(text: &[u8]) -> impl Iterator<Item = Line<'_>> {
         let start = next;
         next += bytes.len() + 1;
         let whole = bytes.utf8_chunks().next()?.valid();
-        let text = whole.strip_prefix('\u{feff}').unwrap_or(whole).trim_ascii_start();
+        let text = without_mark(whole).trim_ascii_start();
         let code = if text.contains('#') { text.split(" #").next()? } else { text };
         let line = Line { text: code.trim_end(), start: start + whole.len() - text.len() };
         (!line.text.is_empty() && !text.starts_with(['#', ';']) && !text.starts_with("//")).then_some(line)

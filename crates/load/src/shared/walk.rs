@@ -216,9 +216,10 @@ impl<'w, 'r> Walk<'w, 'r> {
             });
         }
 
-        let bytes = self.reader.sources.file(file).bytes();
-        let is_shell = launch != Launch::Direct || by_name::is_sh(path) || by_name::has_shebang(bytes);
-        is_shell.then(|| script::text_of(file, bytes))
+        let source = self.reader.sources.file(file);
+        let is_shell =
+            launch != Launch::Direct || by_name::is_sh(path) || by_name::has_shebang(source.bytes());
+        is_shell.then(|| script::text_of(file, source.as_str()))
     }
 }
 

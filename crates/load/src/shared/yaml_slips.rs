@@ -33,6 +33,16 @@ fn values_by_key(tree: &Tree) -> HashMap<NodeId, NodeId> {
     values
 }
 
+/// The first byte of a text file that is not UTF-8.
+pub(crate) fn invalid_byte(sources: &Sources, file: FileId) -> Option<Slip> {
+    // git-crypt may have encrypted a binary file.
+    let content = Some(sources.file(file).content()).filter(|content| !content.is_binary())?;
+    Some(Slip {
+        span: Span::new(file, content.first_invalid()?),
+        mistake: Mistake::Encoding(content.encoding()),
+    })
+}
+
 /// The first fault at which libyaml stops, which both Ansible's and Kustomize's parsers come from.
 pub(crate) fn syntax_error(tree: &Tree) -> Option<Slip> {
     tree.problems().iter().find_map(|problem| {

@@ -32,8 +32,7 @@ pub(super) fn open(reader: &mut Reader<'_>, model: &Model) -> Vec<FileId> {
             continue;
         }
         let Some(content) = code_search::with_sign(reader, &name) else { continue };
-        if contains_any(&String::from_utf8_lossy(content.bytes()), &CALLS) && !reader.files.is_ignored(&name)
-        {
+        if contains_any(content.as_str(), &CALLS) && !reader.files.is_ignored(&name) {
             opened.extend(reader.open(&name).ok());
         }
     }

@@ -191,7 +191,7 @@ impl Finder<'_> {
     fn listed_in(&mut self, list: String) -> Option<Libraries> {
         let read = |name: &String| {
             let content = self.reader.content(name).ok()?;
-            Some(shown_by(&comments::blank(name, &String::from_utf8_lossy(content.bytes()))))
+            Some(shown_by(&comments::blank(name, content.as_str())))
         };
         self.listed.entry(list).or_insert_with_key(read).clone()
     }

@@ -294,9 +294,8 @@ fn replacing_profile(client: &Client, mention: &Mention) -> Option<String> {
 fn in_settings(reader: &Reader<'_>, folder: &str, file: FileId) -> Vec<Rc<Clues>> {
     let mut found = Vec::new();
     for name in by_name::ADDRESS_FILES {
-        let Ok(bytes) = reader.files.read(&path::child(folder, name)) else { continue };
-        let code =
-            Text::decoded(comments::blank(name, &String::from_utf8_lossy(&bytes)), Span::new(file, 0..0));
+        let Ok(content) = reader.content(&path::child(folder, name)) else { continue };
+        let code = Text::decoded(comments::blank(name, content.as_str()), Span::new(file, 0..0));
         let clues = Outline::of(&code).common_clues();
         if clues.says_kafka && !clues.configures_server {
             found.push(clues);

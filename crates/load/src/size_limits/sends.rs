@@ -58,8 +58,8 @@ impl Senders {
         }
         for name in reader.files.listed(&is_for_jvm).iter().filter(|name| module_of(name).is_some()) {
             let Ok(content) = reader.content(name) else { continue };
-            let text = String::from_utf8_lossy(content.bytes());
-            if (contains_any(&text, &PRODUCERS) || contains_any(&text, &OTHER_WAYS))
+            let text = content.as_str();
+            if (contains_any(text, &PRODUCERS) || contains_any(text, &OTHER_WAYS))
                 && !reader.files.is_ignored(name)
             {
                 senders.0.extend(reader.open(name).ok());

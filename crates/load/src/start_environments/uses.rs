@@ -69,7 +69,7 @@ fn has_no_value(sources: &Sources, name: &Text) -> bool {
 }
 
 fn add_references(sources: &Sources, file: FileId, found: &mut HashMap<String, Vec<VariableUse>>) {
-    let text = String::from_utf8_lossy(sources.file(file).bytes());
+    let text = sources.file(file).as_str();
     let (mut seen, mut previous) = (HashSet::default(), "");
     for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
         let above = std::mem::replace(&mut previous, line);

@@ -15,8 +15,8 @@ impl Started {
         let mut paths = HashSet::default();
         for name in reader.files.listed(&|_| true).iter().filter(|name| is_runner(reader, name)) {
             let Some(content) = code_search::with_sign(reader, name) else { continue };
-            let text = String::from_utf8_lossy(content.bytes());
-            let code = comments::blank(name, &text);
+            let text = content.as_str();
+            let code = comments::blank(name, text);
             if code_search::starts_something(&code) {
                 paths.extend(paths_in(&code).map(str::to_owned));
             }

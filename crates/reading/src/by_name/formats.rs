@@ -1,6 +1,7 @@
 //! The language of a file: source code, a script, a template, or the input of a deployment tool.
 
 use super::{is_among, letters};
+use crate::source::BYTE_ORDER_MARK;
 use crate::source::{File, Role, path, role_of};
 use crate::words::contains_any;
 
@@ -67,7 +68,8 @@ pub fn without_sh(file: &str) -> &str {
 
 /// Does the first line of a text name a shell?
 pub fn has_shebang(text: &[u8]) -> bool {
-    let shebang = text.strip_prefix(b"\xef\xbb\xbf").unwrap_or(text).strip_prefix(b"#!").unwrap_or_default();
+    let shebang =
+        text.strip_prefix(BYTE_ORDER_MARK.as_bytes()).unwrap_or(text).strip_prefix(b"#!").unwrap_or_default();
     let line = shebang.split(|byte| *byte == b'\n').next().unwrap_or_default();
     let mut words = line.split(|byte| !byte.is_ascii_alphabetic());
     words.any(|word| matches!(word, b"sh" | b"bash" | b"ash" | b"dash" | b"ksh" | b"zsh"))

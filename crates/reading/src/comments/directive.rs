@@ -1,11 +1,10 @@
 //! Comments for kraftlint in each language: how they are found, and how and where one can be written.
 
-use std::borrow::Cow;
-
 use super::template::is_jinja;
 use super::{C, CONFIG, PHP, PYTHON, Syntax, XML, scan};
 use crate::by_name;
 use crate::comment_signs::{DASHES, HASH, JINJA, MARKUP, REM, SLASHES, Signs, is_hcl, split};
+use crate::source::without_mark;
 use crate::source::{File, FileId, Role, Span, path, role_of};
 
 /// The signs of a new comment in `file`. JSON has none.
@@ -16,7 +15,7 @@ pub fn signs_for(file: &File) -> Option<Signs> {
 /// For a template, those of the file that it becomes.
 fn signs_of_language(file: &File) -> Option<Signs> {
     let name = plain_name(file);
-    let start = file.bytes().strip_prefix(b"\xef\xbb\xbf").unwrap_or(file.bytes()).trim_ascii_start();
+    let start = file.content().body().as_bytes().trim_ascii_start();
     Some(match by_name::extension(name) {
         "json" => return None,
         "py" | "rb" | "ex" | "exs" => HASH,
@@ -40,9 +39,9 @@ fn signs_of_language(file: &File) -> Option<Signs> {
 
 /// The comments for kraftlint in a file that has no parser.
 pub fn find(id: FileId, file: &File) -> Vec<Span> {
-    let text = ascii(file.bytes());
+    let text = file.as_str();
     let mut found = Vec::new();
-    scan(&syntax(file), &text, &mut |comment| {
+    scan(&syntax(file), text, &mut |comment| {
         let length = text.get(comment.clone()).unwrap_or_default().trim_end().len();
         found.push(comment.start..comment.start + length);
     });
@@ -95,9 +94,9 @@ pub fn fits(file: &File, at: usize) -> bool {
     const FIRST_LINES: [&str; 7] =
         ["#!", "<?", "#cloud-config", "# syntax=", "# escape=", "#jinja2:", "# -*-"];
 
-    let text = ascii(file.bytes());
+    let text = file.as_str();
     let Some((before, after)) = text.split_at_checked(at) else { return false };
-    if before.trim().is_empty() && FIRST_LINES.iter().any(|line| after.starts_with(line)) {
+    if without_mark(before).trim().is_empty() && FIRST_LINES.iter().any(|line| after.starts_with(line)) {
         return false;
     }
 
@@ -190,19 +189,8 @@ fn is_jaas(file: &File) -> bool {
     if role_of(plain_name(file)).is_some_and(|role| role != Role::Lookalike) || by_name::is_shell(file) {
         return false;
     }
-    let text = ascii(file.bytes());
-    let code = scan(&C, &text, &mut |_| {});
+    let code = scan(&C, file.content().body(), &mut |_| {});
     let first = code.trim_start().split(|c: char| c.is_whitespace() || c == '{').next().unwrap_or_default();
     !first.contains('=') && ["Server", "Client", "LoginModule"].iter().any(|end| first.ends_with(end))
         || plain_name(file).contains("jaas.")
-}
-
-/// With a stand-in for each byte outside ASCII, so that places stay the same in any encoding.
-fn ascii(bytes: &[u8]) -> Cow<'_, str> {
-    if bytes.is_ascii() {
-        return String::from_utf8_lossy(bytes);
-    }
-    let mark = if bytes.starts_with(b"\xef\xbb\xbf") { 3 } else { 0 };
-    let rest = bytes.iter().skip(mark).map(|byte| if byte.is_ascii() { char::from(*byte) } else { '?' });
-    std::iter::repeat_n(' ', mark).chain(rest).collect()
 }

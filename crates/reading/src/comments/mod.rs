@@ -7,6 +7,7 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 use crate::by_name;
+use crate::source::without_mark;
 
 /// How a format marks its comments.
 struct Syntax {
@@ -127,7 +128,7 @@ pub fn blank<'t>(name: &str, text: &'t str) -> Cow<'t, str> {
 /// Blanks the comments, and gives each of them to `found`.
 fn scan<'t>(syntax: &Syntax, text: &'t str, found: &mut dyn FnMut(Range<usize>)) -> Cow<'t, str> {
     let mut code = Cow::Borrowed(text.as_bytes());
-    let first = text.len() - text.trim_start_matches('\u{feff}').len();
+    let first = text.len() - without_mark(text).len();
     let mut at = first;
     let is_sign =
         |byte: &u8| matches!(byte, b'"' | b'\'' | b'`' | b'\\' | b'#' | b'/' | b'!' | b';' | b'<' | b'-');

@@ -4,6 +4,7 @@
 
 use crate::by_name;
 use crate::comment_signs::{JINJA, Signs, split};
+use crate::source::without_mark;
 use crate::source::{File, FileId, Span, TemplateOptions};
 
 /// Takes its line end with it, and the indent of the next line.
@@ -22,9 +23,9 @@ pub fn find(id: FileId, file: &File) -> Vec<Span> {
     if !is_jinja(file) {
         return found;
     }
-    for line in file.bytes().split_inclusive(|byte| *byte == b'\n') {
-        let text = line.strip_prefix(b"\xef\xbb\xbf").unwrap_or(line).trim_ascii();
-        if split(&String::from_utf8_lossy(text)).is_some_and(|(signs, _)| signs == JINJA) {
+    for line in file.as_str().split_inclusive('\n') {
+        let text = without_mark(line).trim_ascii();
+        if split(text).is_some_and(|(signs, _)| signs == JINJA) {
             let end = at + line.trim_ascii_end().len();
             found.push(Span::new(id, end - text.len()..end));
         }

@@ -207,8 +207,8 @@ pub(super) fn find(
         add(sources.name(id), sources.file(id).bytes());
     }
     for name in files.listed(&may_hold_commands).iter().filter(|name| sources.find(name).is_none()) {
-        if let Ok(bytes) = files.read(name) {
-            add(name, &bytes);
+        if let Ok(content) = files.content(name) {
+            add(name, content.bytes());
         }
     }
     found

@@ -13,10 +13,9 @@ use crate::yaml::{self, Kind, NodeId, Plain};
 /// Reports the problems that the YAML parser found.
 pub(super) fn syntax(sources: &Sources, parsed: &Parsed, problems: &mut Problems) {
     let file = parsed.tree.file();
-    if !sources.file(file).is_utf8() {
-        let bytes = sources.file(file).bytes();
-        let at = std::str::from_utf8(bytes).map_or_else(|e| e.valid_up_to(), |_| 0);
-        let span = Span::new(file, at..(at + 1).min(bytes.len()));
+    let content = sources.file(file).content();
+    if let Some(invalid) = content.first_invalid().filter(|_| !content.is_full_of_nuls()) {
+        let span = Span::new(file, invalid);
         problems.add(span, Problem::NotUtf8 { span });
         return;
     }

@@ -16,6 +16,7 @@ use super::{other_options, resources, service, volumes};
 use crate::container::only_hides_variables;
 use crate::hash::HashSet;
 use crate::interpolate::Value;
+use crate::source::Content;
 use crate::source::{FileId, Span, path};
 use crate::text::Text;
 use crate::yaml::Plain;
@@ -187,10 +188,8 @@ fn templates(state: &Loading<'_, '_>, selected: &[String], services: &mut [Servi
 const NAME: &str = "COMPOSE_PROJECT_NAME";
 
 /// Does this env file give that variable a value?
-pub fn names_project(env_file: &[u8]) -> bool {
-    let text = String::from_utf8_lossy(env_file);
-    let mut assignments =
-        text.trim_start_matches('\u{feff}').lines().filter_map(|line| line.split_once(['=', ':']));
+pub fn names_project(env_file: &Content) -> bool {
+    let mut assignments = env_file.body().lines().filter_map(|line| line.split_once(['=', ':']));
     assignments.any(|(name, value)| {
         name.trim().trim_start_matches("export ") == NAME && !value.trim_matches([' ', '"', '\'']).is_empty()
     })

@@ -1,13 +1,15 @@
 //! A parsed YAML file as Compose sees it, with what `!reset` and `!override` do to it.
 
 use crate::hash::HashSet;
-use crate::source::{Content, FileId, Span};
+use crate::source::{Content, FileEncoding, FileId, Span};
 use crate::yaml::{self, Kind, NodeId, Tree};
 
 /// A parsed YAML file, with facts that a quick scan of its bytes gives.
 #[derive(Debug)]
 pub(super) struct Parsed {
     pub(super) tree: Tree,
+    /// The file, which the tree lacks if Compose rejects its encoding.
+    pub(super) content: Content,
     /// It contains `!reset` or `!override`.
     pub(super) has_tags: bool,
     /// Nodes below an `!override`, where tags have no effect (`loader/reset.go`, `resolveReset`).
@@ -32,7 +34,10 @@ pub(super) struct Parsed {
 
 impl Parsed {
     pub(super) fn new(file: FileId, source: &Content, with_comments: bool) -> Parsed {
-        let mut tree = yaml::parse(file, source, with_comments);
+        let mut tree = match source.encoding() {
+            FileEncoding::Latin1 if !source.is_full_of_nuls() => yaml::not_utf8(file, source),
+            _ => yaml::parse(file, source, with_comments),
+        };
         // Most files have none of these characters.
         let (mark, brace, has_dollar) = (tree.has(b'!'), tree.has(b'{'), tree.has(b'$'));
         let has_tags = mark && ["!reset", "!override"].iter().any(|tag| tree.source().contains(tag));
@@ -41,6 +46,7 @@ impl Parsed {
         let text = tree.source();
         let bytes = text.as_bytes();
         Parsed {
+            content: source.clone(),
             removed,
             below_override,
             has_tags,
@@ -52,11 +58,6 @@ impl Parsed {
             has_template: brace && memchr::memchr_iter(b'{', bytes).any(|brace| templated(bytes, brace)),
             tree,
         }
-    }
-
-    /// The whole file.
-    pub(super) fn text(&self) -> &str {
-        self.tree.source()
     }
 
     /// The entries of a mapping that a `!reset` removed: keys and values.

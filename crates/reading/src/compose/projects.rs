@@ -17,6 +17,7 @@ use super::store::Store;
 use crate::by_name::COMPOSE_FILES;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::Order as _;
+use crate::source::Content;
 use crate::source::{FileId, Files, Kind, Role, Sources, Span, path};
 
 /// Every project of a run.
@@ -351,8 +352,8 @@ impl Finder<'_> {
         let mut specs = Vec::new();
         for home in homes {
             // Most `.env` files do not set it and belong to other programs.
-            let says_it = |bytes: Vec<u8>| memchr::memmem::find(&bytes, NAME.as_bytes()).is_some();
-            if !is_given && !self.files.read(&path::child(&home, ".env")).is_ok_and(says_it) {
+            let says_it = |content: Content| content.as_str().contains(NAME);
+            if !is_given && !self.files.content(&path::child(&home, ".env")).is_ok_and(says_it) {
                 continue;
             }
             if let Some(list) = self.compose_file(&home) {

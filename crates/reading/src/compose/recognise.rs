@@ -85,7 +85,7 @@ pub(super) fn recognise(name: &str, parsed: &Parsed) -> Result<(), String> {
     let broken = !tree.problems().is_empty();
     // If nothing in it can be parsed, its lines decide.
     let looks = || {
-        let lines = parsed.text().lines();
+        let lines = parsed.content.as_str().lines();
         lines.clone().any(|l| l.trim_end() == "services:")
             && lines.map(str::trim_start).any(|l| l.starts_with("image:") || l.starts_with("build:"))
     };
@@ -157,7 +157,7 @@ mod tests {
     use crate::source::{Content, FileId};
 
     fn is_compose(name: &str, text: &str) -> bool {
-        recognise(name, &Parsed::new(FileId(0), &Content::Text(text.into()), false)).is_ok()
+        recognise(name, &Parsed::new(FileId(0), &Content::utf8(text), false)).is_ok()
     }
 
     #[test]

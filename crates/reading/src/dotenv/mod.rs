@@ -21,7 +21,7 @@ use std::cell::Cell;
 use crate::container::Gap;
 use crate::hash::HashMap;
 use crate::interpolate::{self, Unset, Value, interpolate};
-use crate::source::{Content, FileId, Span};
+use crate::source::{Content, FileEncoding, FileId, Span};
 use crate::text::{Encoding, Text, Use};
 use parser::Parser;
 
@@ -91,7 +91,7 @@ pub enum ProblemKind {
     NoName,
     /// In raw format, bytes that are not UTF-8. Rejected.
     NotUtf8,
-    /// The whole file is UTF-16. Compose rejects it; here, it is still read.
+    /// The whole file is UTF-16. Compose rejects it; here, it is still read if it has a byte order mark.
     Utf16,
     /// A name on its own on the last line, without a newline: Compose sets the variable with the empty name to
     /// this text.
@@ -122,7 +122,7 @@ impl Dotenv {
 
 /// Parses a file in the usual format.
 pub fn parse(file: FileId, content: &Content) -> Dotenv {
-    let source = decode(file, content.bytes());
+    let source = as_go_reads(file, content);
     let mut parser = Parser { source: &source, at: 0, found: start(file, content) };
     while parser.statement_start() {
         parser.statement();
@@ -132,11 +132,11 @@ pub fn parse(file: FileId, content: &Content) -> Dotenv {
 
 /// Parses a shell file that only sets variables, apart from lines that [change none](changes_no_variable).
 pub fn parse_sourced(file: FileId, content: &Content) -> Dotenv {
-    let mut bytes = content.bytes().to_vec();
-    for line in bytes.split_mut(|byte| *byte == b'\n').filter(|line| changes_no_variable(line)) {
-        line.fill(b' ');
-    }
-    parse(file, &bytes.into())
+    let blank = |line| {
+        if changes_no_variable(str::as_bytes(line)) { " ".repeat(line.len()) } else { line.to_owned() }
+    };
+    let lines = Vec::from_iter(content.as_str().split('\n').map(blank));
+    parse(file, &content.with_text(&lines.join("\n")))
 }
 
 /// Is this line of a shell file a message, or an option of the shell?
@@ -148,14 +148,14 @@ pub fn changes_no_variable(line: &[u8]) -> bool {
 
 /// Parses a file in `format: raw`.
 pub fn parse_raw(file: FileId, content: &Content) -> Dotenv {
-    let source = decode(file, content.bytes());
+    let source = as_go_reads(file, content);
     let mut found = start(file, content);
     for line in source.slice().split(b'\n') {
         let length = line.as_str().strip_suffix('\r').unwrap_or(line.as_str()).len();
         let blank = line.as_str().len() - line.as_str().trim_start().len();
         let line = line.range(blank.min(length)..length);
         // An escape in a file's text is a byte that is not UTF-8.
-        if line.as_str().contains(char::REPLACEMENT_CHARACTER) && matches!(content, Content::Bytes(_)) {
+        if line.as_str().contains(char::REPLACEMENT_CHARACTER) && content.encoding() == FileEncoding::Latin1 {
             found.problems.push(Problem { span: line.span(), kind: ProblemKind::NotUtf8 });
         }
         if line.is_empty() {
@@ -271,25 +271,33 @@ fn within_limit<'v>(value: Value<'v>, inserted: &Cell<usize>) -> Value<'v> {
 fn start(file: FileId, content: &Content) -> Dotenv {
     let end =
         content.bytes().iter().position(|b| matches!(b, b'\r' | b'\n')).unwrap_or(content.bytes().len());
-    let problem =
-        content.utf16().map(|_| Problem { span: Span::new(file, 0..end), kind: ProblemKind::Utf16 });
+    let is_utf16 = content.encoding().is_utf16() || content.is_full_of_nuls();
+    let problem = is_utf16.then(|| Problem { span: Span::new(file, 0..end), kind: ProblemKind::Utf16 });
     Dotenv { problems: problem.into_iter().collect(), ..Dotenv::default() }
 }
 
 /// The file as text, without its byte order mark. Each byte that is not UTF-8 becomes a replacement character,
 /// as in Go.
-fn decode(file: FileId, bytes: &[u8]) -> Text {
-    let skipped = if bytes.starts_with(b"\xef\xbb\xbf") { 3 } else { 0 };
-    let mut text = Text::at(Span::new(file, skipped..bytes.len()));
-    let mut at = skipped;
-    for chunk in bytes.get(skipped..).unwrap_or_default().utf8_chunks() {
-        let end = at + chunk.valid().len();
-        text.push_literal(chunk.valid(), Span::new(file, at..end), Encoding::default());
-        at = end;
-        for _ in chunk.invalid() {
-            let replacement = char::REPLACEMENT_CHARACTER.encode_utf8(&mut [0; 3]).to_owned();
-            text.push_decoded(&replacement, Span::new(file, at..at + 1));
-            at += 1;
+fn as_go_reads(file: FileId, content: &Content) -> Text {
+    let body = if content.is_full_of_nuls() { "" } else { content.body() };
+    let mut at = content.mark_len();
+    let place = Span::new(file, at..at + body.len());
+    let mut text = Text::at(place);
+    if content.encoding() != FileEncoding::Latin1 {
+        text.push_literal(body, place, Encoding::default());
+        return text;
+    }
+
+    for chunk in FileEncoding::Latin1.encode(body).unwrap_or_default().utf8_chunks() {
+        // Each byte outside ASCII takes two in the content.
+        let valid = chunk.valid().chars().map(|c| (c, if c.is_ascii() { 1 } else { 2 * c.len_utf8() }));
+        for (c, length) in valid.chain(chunk.invalid().iter().map(|_| (char::REPLACEMENT_CHARACTER, 2))) {
+            let span = Span::new(file, at..at + length);
+            match c.is_ascii() {
+                true => text.push_literal(c.encode_utf8(&mut [0; 4]), span, Encoding::default()),
+                false => text.push_decoded(c.encode_utf8(&mut [0; 4]), span),
+            }
+            at += length;
         }
     }
     text

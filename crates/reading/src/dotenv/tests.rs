@@ -6,11 +6,11 @@ use crate::text::HOLE;
 const FILE: FileId = FileId(0);
 
 fn parse(file: FileId, bytes: &[u8]) -> Dotenv {
-    super::parse(file, &Content::from(bytes.to_vec()))
+    super::parse(file, &Content::decode(bytes))
 }
 
 fn parse_raw(file: FileId, bytes: &[u8]) -> Dotenv {
-    super::parse_raw(file, &Content::from(bytes.to_vec()))
+    super::parse_raw(file, &Content::decode(bytes))
 }
 
 #[test]

@@ -7,7 +7,7 @@ use crate::text::{Encoding, Part, Slice, Text};
 
 #[derive(Clone, Copy)]
 pub(super) enum Input<'a> {
-    File { file: FileId, utf8: bool },
+    File { file: FileId, is_latin1: bool },
     Value(Slice<'a>),
 }
 
@@ -223,10 +223,8 @@ impl<'a> Lexer<'a> {
     /// The end of the UTF-8 character that contains byte `at`; spans must not split characters.
     fn character_end(&self, at: usize) -> usize {
         let mut end = at + 1;
-        if !matches!(self.input, Input::File { utf8: false, .. }) {
-            while self.byte(end).is_some_and(|b| b & 0xc0 == 0x80) {
-                end += 1;
-            }
+        while self.byte(end).is_some_and(|b| b & 0xc0 == 0x80) {
+            end += 1;
         }
         end
     }
@@ -285,7 +283,7 @@ impl<'a> Lexer<'a> {
         }
     }
 
-    /// The non-ASCII character at index `i`: for Java, each of its bytes is a character. `from` is where the
+    /// The non-ASCII character at index `i`: for Java, each of its bytes on disk is a character. `from` is where the
     /// piece starts, including a backslash before it. Returns the index after it.
     fn wide(&mut self, mut i: usize, to: usize, from: usize, part: Part, text: &mut Text) -> usize {
         let at = self.offset(i).unwrap_or_default();
@@ -299,6 +297,8 @@ impl<'a> Lexer<'a> {
             if part == Part::Value {
                 text.push_decoded(invisible::replacement(character), span);
             }
+        } else if matches!(self.input, Input::File { is_latin1: true, .. }) {
+            text.push_decoded(str::from_utf8(bytes).unwrap_or_default(), span);
         } else {
             let string: String = bytes.iter().map(|b| char::from(*b)).collect();
             text.push_decoded(&string, span);
@@ -311,12 +311,10 @@ impl<'a> Lexer<'a> {
 
     /// The character that `bytes` encode in a file, if it is invisible.
     fn invisible(&self, bytes: &[u8]) -> Option<char> {
-        let character = match self.input {
-            Input::File { utf8: true, .. } => std::str::from_utf8(bytes).ok()?.chars().next()?,
-            Input::File { .. } => char::from(*bytes.first()?),
-            Input::Value(_) if self.is_whole_file => std::str::from_utf8(bytes).ok()?.chars().next()?,
-            Input::Value(_) => return None,
-        };
+        if matches!(self.input, Input::Value(_)) && !self.is_whole_file {
+            return None;
+        }
+        let character = str::from_utf8(bytes).ok()?.chars().next()?;
         invisible::name(character).map(|_| character)
     }
 

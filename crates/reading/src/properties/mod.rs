@@ -18,7 +18,7 @@ mod lexer;
 #[cfg(test)]
 mod tests;
 
-use crate::source::{Content, FileId, Span};
+use crate::source::{Content, FileEncoding, FileId, Span};
 use crate::text::{Encoding, Part, Slice, Text};
 use lexer::{Input, Lexer, is_blank, is_line_end};
 
@@ -97,14 +97,12 @@ impl Properties {
     }
 }
 
-const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
-
 /// Parses a file.
 pub fn parse_file(file: FileId, content: &Content) -> Properties {
     let bytes = content.bytes();
-    let utf8 = !matches!(content, Content::Bytes(_));
-    let mut lexer = Lexer::new(Input::File { file, utf8 }, bytes);
-    let mark = if bytes.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK.len() } else { 0 };
+    let is_latin1 = content.encoding() == FileEncoding::Latin1;
+    let mut lexer = Lexer::new(Input::File { file, is_latin1 }, bytes);
+    let mark = content.mark_len();
     lexer.at = mark;
     lexer.run(None);
     let mut found = lexer.found;
@@ -112,8 +110,8 @@ pub fn parse_file(file: FileId, content: &Content) -> Properties {
         .properties
         .first()
         .filter(|p| mark > 0 && !bytes.get(mark..p.line.range().start).is_none_or(has_line_end));
-    if content.utf16().is_some() {
-        found.problems.insert(0, Problem::Utf16 { span: Span::new(file, 0..mark.max(1)) });
+    if content.encoding().is_utf16() {
+        found.problems.insert(0, Problem::Utf16 { span: Span::new(file, 0..mark) });
     } else if let Some(first) = first {
         // After a comment or a blank line, it only makes a key that nothing uses.
         let (span, key) = (Span::new(file, 0..mark), first.key.as_str().to_owned());

@@ -8,7 +8,7 @@ use crate::text::{Base, HOLE};
 const FILE: FileId = FileId(0);
 
 fn parse_file(file: FileId, bytes: &[u8]) -> Properties {
-    super::parse_file(file, &Content::from(bytes.to_vec()))
+    super::parse_file(file, &Content::decode(bytes))
 }
 
 fn pairs(found: &Properties) -> Vec<(&str, &str)> {

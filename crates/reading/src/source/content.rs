@@ -1,89 +1,140 @@
-//! Decodes bytes to text, taking byte order marks into account.
+//! Turns the bytes of a file into text, and back. Whether a program accepts the encoding is decided by the rules.
 
-use std::sync::Arc;
+use std::borrow::Cow;
+use std::ops::Range;
 
 use arcstr::ArcStr;
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, mem};
 
-/// The contents of a file.
-#[derive(Debug, Clone)]
-pub enum Content {
-    /// It is UTF-8.
-    Text(ArcStr),
-    /// It was UTF-16, which PowerShell and old editors write; here it is converted to UTF-8.
-    Utf16(ArcStr, Utf16),
-    /// Neither.
-    Bytes(Arc<[u8]>),
+/// The byte order mark, as it is in a decoded text.
+pub const BYTE_ORDER_MARK: &str = "\u{feff}";
+
+/// How the text of a file is saved.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum FileEncoding {
+    /// With or without a byte order mark.
+    Utf8,
+    /// Little-endian with a byte order mark, as Windows PowerShell writes it.
+    Utf16Le,
+    /// Big-endian with a byte order mark.
+    Utf16Be,
+    /// Anything else, including binary files: each byte is one character of ISO-8859-1.
+    Latin1,
 }
 
-/// The UTF-16 variant of a file.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Utf16 {
-    /// The high byte comes first.
-    pub is_big_endian: bool,
-    /// It starts with a byte order mark. Without one, Compose does not recognise UTF-16.
-    pub has_mark: bool,
-}
-
-impl From<Vec<u8>> for Content {
-    fn from(bytes: Vec<u8>) -> Content {
-        if let Some((text, form)) = Utf16::of(&bytes).and_then(|form| Some((form.decode(&bytes)?, form))) {
-            return Content::Utf16(text.into(), form);
-        }
-        match String::from_utf8(bytes) {
-            Ok(text) => Content::Text(text.into()),
-            Err(error) => Content::Bytes(error.into_bytes().into()),
-        }
-    }
+/// The text of a file, and its encoding. Two contents are equal exactly if their files have the same bytes.
+///
+/// A byte order mark stays in the text, so that a finding can point at it and a fix can delete it.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct Content {
+    pub(crate) text: ArcStr,
+    encoding: FileEncoding,
 }
 
 impl Content {
-    /// Its bytes as on disk; for UTF-16, the same text in UTF-8.
+    /// Decodes a file. No byte is lost: [`Content::to_disk`] returns the same bytes.
+    pub fn decode(bytes: &[u8]) -> Content {
+        let declared = Encoding::for_bom(bytes).map_or(UTF_8, |(encoding, _)| encoding);
+        let (text, encoding) = match declared.decode_without_bom_handling_and_without_replacement(bytes) {
+            Some(text) if declared == UTF_16LE => (text, FileEncoding::Utf16Le),
+            Some(text) if declared == UTF_16BE => (text, FileEncoding::Utf16Be),
+            Some(text) => (text, FileEncoding::Utf8),
+            None => match bytes.strip_prefix(BYTE_ORDER_MARK.as_bytes()) {
+                Some(rest) => (Cow::from(BYTE_ORDER_MARK) + mem::decode_latin1(rest), FileEncoding::Latin1),
+                None => (mem::decode_latin1(bytes), FileEncoding::Latin1),
+            },
+        };
+        Content { text: ArcStr::from(&*text), encoding }
+    }
+
+    /// The content of a UTF-8 file with this text.
+    pub fn utf8(text: impl Into<ArcStr>) -> Content {
+        Content { text: text.into(), encoding: FileEncoding::Utf8 }
+    }
+
+    /// Another text in the same encoding.
+    #[must_use]
+    pub fn with_text(&self, text: &str) -> Content {
+        Content { text: text.into(), encoding: self.encoding }
+    }
+
+    /// The whole text. Spans are offsets into it.
+    pub fn as_str(&self) -> &str {
+        &self.text
+    }
+
+    /// The whole text in UTF-8, whatever the encoding of the file is.
     pub fn bytes(&self) -> &[u8] {
-        match self {
-            Content::Text(text) | Content::Utf16(text, _) => text.as_bytes(),
-            Content::Bytes(bytes) => bytes,
+        self.text.as_bytes()
+    }
+
+    /// The text without a byte order mark.
+    pub fn body(&self) -> &str {
+        without_mark(&self.text)
+    }
+
+    /// The length of the byte order mark in the text; 0 if there is none.
+    pub fn mark_len(&self) -> usize {
+        self.text.len() - self.body().len()
+    }
+
+    /// How the file is saved.
+    pub fn encoding(&self) -> FileEncoding {
+        self.encoding
+    }
+
+    /// The first character whose byte is not valid UTF-8, if the file is [`FileEncoding::Latin1`].
+    pub fn first_invalid(&self) -> Option<Range<usize>> {
+        if self.encoding != FileEncoding::Latin1 {
+            return None;
         }
+        let disk = self.to_disk();
+        let valid = disk.utf8_chunks().next()?.valid().as_bytes().get(self.mark_len()..)?;
+        // Each byte outside ASCII takes two in the text.
+        let start = self.mark_len() + valid.len() + valid.iter().filter(|byte| !byte.is_ascii()).count();
+        Some(start..start + 2)
     }
 
-    /// Its variant, if it is UTF-16.
-    pub fn utf16(&self) -> Option<Utf16> {
-        if let Content::Utf16(_, form) = self { Some(*form) } else { None }
+    /// Returns `true` if every other byte at the start is NUL, as in UTF-16 without a byte order mark. No reader
+    /// understands such a text.
+    pub fn is_full_of_nuls(&self) -> bool {
+        matches!(self.bytes(), [1..=0x7f, 0, 1..=0x7f, 0, ..] | [0, 1..=0x7f, 0, 1..=0x7f, ..])
     }
 
-    /// Converts `bytes`, a changed version of [`Content::bytes`], to what must be written to disk.
-    pub fn on_disk(&self, bytes: Vec<u8>) -> Vec<u8> {
-        match self.utf16() {
-            Some(form) => form.encode(&String::from_utf8_lossy(&bytes)),
-            None => bytes,
+    /// Returns `true` for an archive, a key store or an encrypted file.
+    pub fn is_binary(&self) -> bool {
+        self.encoding == FileEncoding::Latin1 && self.text.contains('\0')
+    }
+
+    /// The bytes of the file.
+    pub fn to_disk(&self) -> Vec<u8> {
+        self.encoding.encode(&self.text).unwrap_or_default()
+    }
+}
+
+impl FileEncoding {
+    /// Returns `true` for either byte order.
+    pub fn is_utf16(self) -> bool {
+        matches!(self, FileEncoding::Utf16Le | FileEncoding::Utf16Be)
+    }
+
+    /// The bytes of `text` in this encoding; `None` if the encoding lacks one of its characters.
+    pub fn encode(self, text: &str) -> Option<Vec<u8>> {
+        match self {
+            FileEncoding::Utf8 => Some(text.into()),
+            FileEncoding::Utf16Le => Some(text.encode_utf16().flat_map(u16::to_le_bytes).collect()),
+            FileEncoding::Utf16Be => Some(text.encode_utf16().flat_map(u16::to_be_bytes).collect()),
+            FileEncoding::Latin1 => {
+                let (mark, body) = text.split_at(text.len() - without_mark(text).len());
+                mem::is_str_latin1(body).then(|| [mark.as_bytes(), &mem::encode_latin1_lossy(body)].concat())
+            }
         }
     }
 }
 
-impl Utf16 {
-    /// Guesses from the first characters: a mark, or ASCII letters with a zero byte each.
-    fn of(bytes: &[u8]) -> Option<Utf16> {
-        let (is_big_endian, has_mark) = match bytes {
-            [0xff, 0xfe, ..] => (false, true),
-            [0xfe, 0xff, ..] => (true, true),
-            [1..=0x7f, 0, 1..=0x7f, 0, ..] => (false, false),
-            [0, 1..=0x7f, 0, 1..=0x7f, ..] => (true, false),
-            _ => return None,
-        };
-        bytes.len().is_multiple_of(2).then_some(Utf16 { is_big_endian, has_mark })
-    }
-
-    /// The text, including its mark; `None` if it is not UTF-16 after all.
-    fn decode(self, bytes: &[u8]) -> Option<String> {
-        let units = bytes.as_chunks().0.iter().map(|pair: &[u8; 2]| {
-            if self.is_big_endian { u16::from_be_bytes(*pair) } else { u16::from_le_bytes(*pair) }
-        });
-        char::decode_utf16(units).collect::<Result<String, _>>().ok()
-    }
-
-    fn encode(self, text: &str) -> Vec<u8> {
-        let bytes = |unit: u16| if self.is_big_endian { unit.to_be_bytes() } else { unit.to_le_bytes() };
-        text.encode_utf16().flat_map(bytes).collect()
-    }
+/// `text` without the byte order mark at its start.
+pub fn without_mark(text: &str) -> &str {
+    text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text)
 }
 
 #[cfg(test)]
@@ -91,25 +142,36 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reads_and_writes_utf16() {
-        let bytes = |units: &str, big: bool| {
-            let pair = |u: u16| if big { u.to_be_bytes() } else { u.to_le_bytes() };
-            units.encode_utf16().flat_map(pair).collect::<Vec<u8>>()
-        };
-        for text in ["\u{feff}a: \u{e9}\u{1f600}\r\n", "a: b"] {
-            for big in [false, true] {
-                let disk = bytes(text, big);
-                let content = Content::from(disk.clone());
-                let form = Utf16 { is_big_endian: big, has_mark: text.starts_with('\u{feff}') };
-                assert_eq!((content.bytes(), content.utf16()), (text.as_bytes(), Some(form)));
-                assert_eq!(content.on_disk(text.into()), disk);
-            }
+    fn decodes_each_encoding() {
+        let cases: [(&[u8], &str, FileEncoding); 8] = [
+            (b"\xc3\xa9", "é", FileEncoding::Utf8),
+            (b"\xef\xbb\xbfa", "\u{feff}a", FileEncoding::Utf8),
+            (b"\xff\xfe\xe9\0", "\u{feff}é", FileEncoding::Utf16Le),
+            (b"\xfe\xff\0\xe9", "\u{feff}é", FileEncoding::Utf16Be),
+            (b"\xe9\x80", "é\u{80}", FileEncoding::Latin1),
+            (b"\xef\xbb\xbf\xe9", "\u{feff}é", FileEncoding::Latin1),
+            // Half a character, and UTF-16 without a mark.
+            (b"\xff\xfea", "ÿþa", FileEncoding::Latin1),
+            (b"a\0b\0", "a\0b\0", FileEncoding::Utf8),
+        ];
+        for (bytes, text, encoding) in cases {
+            let content = Content::decode(bytes);
+            assert_eq!((content.as_str(), content.encoding()), (text, encoding));
         }
-        // Half a character, half a surrogate pair, and other text.
-        for other in [&b"\xff\xfea"[..], b"\xff\xfe\x00\xd8", b"a\0", b"ab", b"\xff\xfe\x00"] {
-            let content = Content::from(other.to_vec());
-            assert_eq!((content.bytes(), content.utf16()), (other, None));
-            assert_eq!(content.on_disk(other.to_vec()), other);
+    }
+
+    #[test]
+    fn finds_the_first_invalid_byte() {
+        assert_eq!(Content::decode(b"a\xc3\xa9").first_invalid(), None);
+        assert_eq!(Content::decode(b"a\xc3\xa9\xe9").first_invalid(), Some(5..7));
+        assert_eq!(Content::decode(b"\xef\xbb\xbfa\xe9").first_invalid(), Some(4..6));
+    }
+
+    proptest::proptest! {
+        #[test]
+        fn loses_no_byte(mark in 0..4_usize, rest: Vec<u8>) {
+            let bytes = [[&b""[..], b"\xef\xbb\xbf", b"\xff\xfe", b"\xfe\xff"][mark], &rest].concat();
+            assert_eq!(Content::decode(&bytes).to_disk(), bytes);
         }
     }
 }

@@ -126,7 +126,7 @@ fn inner_role(path: &str) -> Option<Role> {
 /// What a text is, by its first line that says something; `None` if that could be anything.
 pub fn role_of_text(text: &[u8]) -> Option<Role> {
     let text = String::from_utf8_lossy(text);
-    let text = text.trim_start_matches('\u{feff}');
+    let text = super::without_mark(&text);
     if text.starts_with("#!") {
         return Some(Role::Script);
     }

@@ -45,7 +45,7 @@ use std::sync::{Arc, LazyLock, OnceLock};
 use gix_glob::pattern::Case;
 use memchr::memmem::Finder;
 
-pub use content::{Content, Utf16};
+pub use content::{BYTE_ORDER_MARK, Content, FileEncoding, without_mark};
 pub use discovery::{
     Candidate, Role, is_cloud_config, is_makefile, is_user_data, role_of, role_of_named, role_of_text,
 };
@@ -79,7 +79,7 @@ pub const MARK: &str = "kraftlint:";
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct FileId(pub u32);
 
-/// A byte range in one file, referring to [`Content::bytes`]. May be empty.
+/// A byte range in one file, referring to [`File::bytes`]. May be empty.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Span {
     /// The file.
@@ -216,6 +216,16 @@ pub trait Files: Sync {
     }
 }
 
+impl dyn Files + '_ {
+    /// The decoded file at `path`.
+    ///
+    /// # Errors
+    /// Those of [`Files::read`].
+    pub fn content(&self, path: &str) -> Result<Content, ReadError> {
+        self.read(path).map(|bytes| Content::decode(&bytes))
+    }
+}
+
 /// Whether a `.gitignore` among these `files` matches `path`. Unlike [`Files::is_ignored`], it makes no exception for a named folder.
 pub fn has_ignore_pattern<F: Files + ?Sized>(files: &F, path: &str) -> bool {
     let path = path::normalise(path);
@@ -254,11 +264,13 @@ pub struct TemplateOptions {
 
 impl File {
     fn new(name: Arc<str>, content: Content) -> File {
+        // The NUL bytes keep the secrets in such a file from being recognised.
+        let hidden = Vec::from_iter(content.is_full_of_nuls().then(|| 0..content.bytes().len()));
         File {
             name,
             content,
             lines: OnceLock::new(),
-            hidden: Vec::new(),
+            hidden,
             rendering: None,
             is_rendered_from: false,
             template: None,
@@ -280,7 +292,12 @@ impl File {
         &self.name
     }
 
-    /// Its bytes; see [`Content::bytes`].
+    /// Its text, including a byte order mark.
+    pub fn as_str(&self) -> &str {
+        self.content.as_str()
+    }
+
+    /// Its text in UTF-8, whatever the encoding on disk is.
     pub fn bytes(&self) -> &[u8] {
         self.content.bytes()
     }
@@ -297,9 +314,24 @@ impl File {
         &self.content
     }
 
-    /// True if the bytes are valid UTF-8; otherwise they are shown as ISO-8859-1, one character per byte.
-    pub fn is_utf8(&self) -> bool {
-        !matches!(self.content, Content::Bytes(_))
+    /// How it is saved.
+    pub fn encoding(&self) -> FileEncoding {
+        self.content.encoding()
+    }
+
+    /// Where the 0-based `line` starts, after a byte order mark. The end of the file if there is no such line.
+    pub fn line_start(&self, line: usize) -> usize {
+        let start = self.lines().get(line).map_or(self.bytes().len(), |start| *start as usize);
+        start.max(self.content.mark_len())
+    }
+
+    /// The byte offset that output formats give for `offset`. In Latin-1, it counts the bytes on disk.
+    pub fn reported_offset(&self, offset: u32) -> u32 {
+        if self.encoding() != FileEncoding::Latin1 {
+            return offset;
+        }
+        let before = self.text(self.content.mark_len()..offset as usize);
+        offset - u32::try_from(before.len() - before.chars().count()).unwrap_or(0)
     }
 
     /// The offsets at which lines start. LF, CR and CRLF end a line.
@@ -325,27 +357,14 @@ impl File {
     /// count.
     pub fn position(&self, offset: u32) -> (usize, usize) {
         let line = self.line_of(offset);
-        let start = self.lines().get(line).copied().unwrap_or(0) as usize;
-        let mut before = self.bytes().get(start..offset as usize).unwrap_or_default();
-        if start == 0
-            && let Some(rest) = before.strip_prefix(b"\xef\xbb\xbf")
-        {
-            before = rest;
-        }
-
-        let column =
-            if self.is_utf8() { before.iter().filter(|b| **b & 0xc0 != 0x80).count() } else { before.len() };
-        (line + 1, column + 1)
+        (line + 1, self.text(self.line_start(line)..offset as usize).chars().count() + 1)
     }
 
-    /// The bytes of `range` as text, limited to the file.
+    /// The text in `range`, limited to the file.
     pub fn text(&self, range: Range<usize>) -> std::borrow::Cow<'_, str> {
         let end = range.end.min(self.bytes().len());
         let bytes = self.bytes().get(range.start.min(end)..end).unwrap_or_default();
-        match std::str::from_utf8(bytes) {
-            Ok(text) if self.is_utf8() => text.into(),
-            _ => bytes.iter().map(|b| char::from(*b)).collect::<String>().into(),
-        }
+        String::from_utf8_lossy(bytes)
     }
 }
 
@@ -369,7 +388,7 @@ pub fn adopt(sources: &mut Sources, other: &Sources, id: FileId) -> FileId {
 impl Sources {
     /// Adds a file, or returns the existing one with that name.
     pub fn add(&mut self, name: &str, bytes: impl Into<Vec<u8>>) -> FileId {
-        self.find(name).unwrap_or_else(|| self.share(name, bytes.into().into()))
+        self.find(name).unwrap_or_else(|| self.share(name, Content::decode(&bytes.into())))
     }
 
     /// The same for contents that are already decoded.
@@ -394,7 +413,7 @@ impl Sources {
         static NOTHING: OnceLock<File> = OnceLock::new();
         self.files
             .get(id.0 as usize)
-            .unwrap_or_else(|| NOTHING.get_or_init(|| File::new("".into(), Content::Text("".into()))))
+            .unwrap_or_else(|| NOTHING.get_or_init(|| File::new("".into(), Content::utf8(""))))
     }
 
     /// Marks a part of a file as a secret, although it does not look like one.
@@ -428,6 +447,12 @@ impl Sources {
     /// The text at `span`.
     pub fn text(&self, span: Span) -> std::borrow::Cow<'_, str> {
         self.file(span.file).text(span.range())
+    }
+
+    /// `span` with the offsets that output formats give; see [`File::reported_offset`].
+    pub fn reported(&self, span: Span) -> Span {
+        let file = self.file(span.file);
+        Span { start: file.reported_offset(span.start), end: file.reported_offset(span.end), ..span }
     }
 
     /// The file and the line in which `span` begins.

@@ -113,7 +113,7 @@ pub fn trace(sources: &mut Sources, part: FileId, whole: FileId, origins: Vec<Or
 impl Sources {
     /// Adds a manifest that a tool has printed. It has the name of its `template`, but [`Sources::find`] does not give it.
     pub fn add_rendered(&mut self, template: FileId, text: &str) -> FileId {
-        let mut file = File::new(self.name(template).into(), text.as_bytes().to_vec().into());
+        let mut file = File::new(self.name(template).into(), super::Content::utf8(text));
         file.rendering = Some(Box::new(Rendering { template, variant: None, origins: Vec::new() }));
         let id = FileId(u32::try_from(self.files.len()).unwrap_or(u32::MAX));
         self.files.push(file);

@@ -47,7 +47,7 @@ impl StateFolder {
         let mut files = Vec::new();
         for name in names {
             let bytes = fs::read(local(&name)).map_err(|error| format!("{name}: {}", read_error(&error)))?;
-            files.push((name, bytes.into()));
+            files.push((name, Content::decode(&bytes)));
         }
         Ok(StateFolder { path: place.to_owned(), cluster: cluster.map(str::to_owned), files })
     }

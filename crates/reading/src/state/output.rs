@@ -1,14 +1,13 @@
 //! Goes through the files line by line. Each line shows which tool has printed it, so names do not matter,
 //! and one file may have several outputs, prompts and log lines.
 
-use std::borrow::Cow;
-
 use super::configs::{self, Section};
 use super::facts::State;
 use super::flaw::{self, CUT, EMPTY, FOREIGN};
 use super::line::Line;
 use super::{quorum, topics};
 use crate::hash::HashSet;
+use crate::source::without_mark;
 use crate::source::{FileId, Sources, Span};
 
 /// An error that is further from the start is not looked for.
@@ -18,8 +17,8 @@ const MOST_OTHER_LINES: usize = 10_000;
 pub fn parse(sources: &Sources, files: &[FileId]) -> State {
     let mut state = State::default();
     for file in files {
-        let text = text_of(sources.file(*file).bytes());
-        Output::new(Line { text: &text, file: *file, start: 0 }, &mut state).read();
+        let text = sources.file(*file).as_str();
+        Output::new(Line { text, file: *file, start: 0 }, &mut state).read();
     }
     configs::finish(&mut state);
     topics::finish(&mut state);
@@ -28,15 +27,6 @@ pub fn parse(sources: &Sources, files: &[FileId]) -> State {
     let mut flawed = HashSet::default();
     state.flaws.retain(|flaw| flawed.insert(flaw.span.file));
     state
-}
-
-/// One sign for each byte that is not UTF-8 keeps all places.
-fn text_of(bytes: &[u8]) -> Cow<'_, str> {
-    let ascii = |byte: &u8| if byte.is_ascii() { char::from(*byte) } else { '?' };
-    match std::str::from_utf8(bytes) {
-        Ok(text) => Cow::Borrowed(text),
-        Err(_) => bytes.iter().map(ascii).collect(),
-    }
 }
 
 /// One file while it is read.
@@ -67,8 +57,7 @@ impl<'t> Output<'t> {
     }
 
     fn read(mut self) {
-        let lines =
-            self.whole.text.split(['\n', '\r']).map(|line| line.trim_start_matches('\u{feff}').trim_end());
+        let lines = self.whole.text.split(['\n', '\r']).map(|line| without_mark(line).trim_end());
         let mut lines = lines.filter(|line| !line.is_empty()).peekable();
 
         while let Some(text) = lines.next() {

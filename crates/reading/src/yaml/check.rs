@@ -6,6 +6,7 @@ use super::{Node, NodeId, Plain, Problem, Shape, Stretch, Style, Tree, plain};
 use crate::invisible;
 use crate::sort::Order as _;
 use crate::source::Span;
+use crate::source::without_mark;
 
 /// With more keys than this, a mapping gets a sorted index; below that, a linear search is faster.
 const SMALL: usize = 48;
@@ -30,9 +31,9 @@ pub fn is_refused_tab(problem: &Problem) -> bool {
 
 /// Rejects a `...`, which ends a document, before the first document has started.
 pub(super) fn leading_end(tree: &mut Tree, source: &str) {
-    let bom = if source.starts_with('\u{feff}') { 3 } else { 0 };
-    let mut start = bom;
-    for line in source.get(bom..).unwrap_or_default().split_inclusive(['\r', '\n']) {
+    let body = without_mark(source);
+    let mut start = source.len() - body.len();
+    for line in body.split_inclusive(['\r', '\n']) {
         let text = line.trim_start_matches([' ', '\t']).trim_end_matches(['\r', '\n']);
         if !text.is_empty() && !text.starts_with('#') {
             let behind = line.strip_prefix("...").map(|rest| rest.chars().next());

@@ -1,12 +1,13 @@
 //! Reads a file as YAML, in several tries if needed.
 
 use std::borrow::Cow;
+use std::ops::Range;
 
 use super::load::{Hidden, Loader, What, odd_characters};
 use super::{Problem, Tree, check};
 use crate::hash::HashMap;
 use crate::sort::Order as _;
-use crate::source::{Content, FileId, Span, Utf16};
+use crate::source::{Content, FileEncoding, FileId, Span};
 use arcstr::ArcStr;
 use granit_parser::Parser;
 
@@ -22,32 +23,35 @@ pub fn count_events(source: &str) -> Option<usize> {
 /// Parses `source`, which should be text, as YAML. It never fails: see [`Tree::problems`]. Looking for comments
 /// takes time even if there are none, so [`Tree::comments`] only has them `with_comments`.
 pub fn parse(file: FileId, source: &Content, with_comments: bool) -> Tree {
-    let mut tree;
-    match source {
-        Content::Text(text) | Content::Utf16(text, Utf16 { has_mark: true, .. }) => {
-            tree = empty(file, text.clone());
-            load(text, with_comments, &mut tree);
-        }
-        Content::Utf16(..) => {
-            tree = empty(file, "".into());
-            let message = "this is UTF-16 text without a byte order mark; save it as UTF-8";
-            let span = Span::new(file, 0..1);
-            tree.problems.push(Problem::Syntax { span, message: message.to_owned(), inside: None });
-        }
-        Content::Bytes(bytes) => {
-            tree = empty(file, "".into());
-            let error = std::str::from_utf8(bytes).err();
-            let fault = error.map(|e| e.valid_up_to()..e.valid_up_to() + e.error_len().unwrap_or(1));
-            let span = Span::new(file, fault.unwrap_or_default());
-            let message = "this is not UTF-8 text".to_owned();
-            tree.problems.push(Problem::Syntax { span, message, inside: None });
-        }
+    if source.is_full_of_nuls() {
+        return refused(file, 0..0, "it contains NUL bytes; probably UTF-16 without a byte order mark");
     }
+    if source.is_binary() {
+        return not_utf8(file, source);
+    }
+
+    let text = match source.encoding() {
+        // These bytes are letters in other encodings, not control characters or line breaks. `¿` has the same length.
+        FileEncoding::Latin1 => source.text.replace(|c| matches!(c, '\u{80}'..='\u{9f}'), "¿").into(),
+        _ => source.text.clone(),
+    };
+    let mut tree = empty(file, text.clone());
+    load(&text, with_comments, &mut tree);
     let mut problems = std::mem::take(&mut tree.problems);
     problems.order_by_key(|problem| tree.place(problem).start as usize);
     tree.problems = problems;
     tree.comments.order();
     tree
+}
+
+/// What a parser that rejects Latin-1 makes of `source`: no documents, and one problem.
+pub(crate) fn not_utf8(file: FileId, source: &Content) -> Tree {
+    refused(file, source.first_invalid().unwrap_or_default(), "this is not UTF-8 text")
+}
+
+fn refused(file: FileId, place: Range<usize>, message: &str) -> Tree {
+    let problem = Problem::Syntax { span: Span::new(file, place), message: message.to_owned(), inside: None };
+    Tree { problems: vec![problem], ..empty(file, "".into()) }
 }
 
 fn empty(file: FileId, source: ArcStr) -> Tree {

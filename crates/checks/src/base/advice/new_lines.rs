@@ -271,8 +271,7 @@ struct Line {
 
 impl Line {
     fn of(file: &File, place: Span) -> Line {
-        let start = file.lines().get(file.line_of(place.start)).map_or(0, |start| *start as usize);
-        let start = if start == 0 && file.bytes().starts_with(b"\xef\xbb\xbf") { 3 } else { start };
+        let start = file.line_start(file.line_of(place.start));
         Line { start, before: file.text(start..place.range().start).into_owned() }
     }
 

@@ -12,7 +12,7 @@ const BLANKS: [char; 3] = [' ', '\t', '\u{a0}'];
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
-        let Ok(text) = std::str::from_utf8(cx.sources.file(script.file).bytes()) else { continue };
+        let text = cx.sources.file(script.file).as_str();
         let is_own = |command: &&Command| !command.is_substituted() && command.span.file == script.file;
         let commands = Vec::from_iter(script.actions.commands.iter().filter(is_own));
 

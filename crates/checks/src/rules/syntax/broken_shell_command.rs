@@ -45,7 +45,7 @@ fn called_scripts<'p>(cx: &Context<'_>, process: &'p Process) -> Vec<(&'p str, T
     for call in started.called.iter().filter(|call| !call.is_in_build) {
         let file = cx.sources.file(call.file);
         if call.launch != Launch::Direct || by_name::is_shell(file) {
-            scripts.push((call.path.as_str(), script::text_of(call.file, file.bytes())));
+            scripts.push((call.path.as_str(), script::text_of(call.file, file.as_str())));
         }
     }
     // A script from a ConfigMap has no file of its own.

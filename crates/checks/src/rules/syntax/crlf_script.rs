@@ -66,7 +66,7 @@ fn finding(file: FileId, source: &File, saved: Saved) -> Finding {
     finding.fix(Fix {
         safety: Safety::Safe,
         message: "use Unix line endings".to_owned(),
-        edits: as_on_unix(file, source.bytes()),
+        edits: as_on_unix(file, source),
     })
 }
 
@@ -109,10 +109,10 @@ fn runs(cx: &Context<'_>, node: &Node, file: &str) -> Option<Run> {
 }
 
 /// Removes each CR before an LF, and a byte order mark.
-fn as_on_unix(file: FileId, bytes: &[u8]) -> Vec<Edit> {
+fn as_on_unix(file: FileId, source: &File) -> Vec<Edit> {
     let delete =
         |start: usize, end: usize| Edit { span: Span::new(file, start..end), replacement: String::new() };
-    let mark = bytes.starts_with(b"\xef\xbb\xbf").then(|| delete(0, 3));
-    let ends = bytes.windows(2).enumerate().filter(|(_, pair)| *pair == b"\r\n");
+    let mark = Some(delete(0, source.content().mark_len())).filter(|edit| !edit.span.is_empty());
+    let ends = source.bytes().windows(2).enumerate().filter(|(_, pair)| *pair == b"\r\n");
     mark.into_iter().chain(ends.map(|(at, _)| delete(at, at + 1))).collect()
 }

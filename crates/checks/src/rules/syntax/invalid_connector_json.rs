@@ -3,14 +3,11 @@
 //! Source: Jackson, with which Connect reads requests. By default, it allows neither comments nor a comma at the end.
 
 use crate::base::prelude::*;
-use reading::source::Content;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let files = distinct(cx.model.connectors.iter().map(|connector| connector.class.file()));
     for file in files.into_iter().filter(|file| cx.sources.name(*file).ends_with(".json")) {
-        if let Content::Text(text) = cx.sources.file(file).content() {
-            out.extend(first_mistake(file, text));
-        }
+        out.extend(first_mistake(file, cx.sources.file(file).as_str()));
     }
 }
 

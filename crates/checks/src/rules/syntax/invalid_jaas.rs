@@ -6,7 +6,6 @@ use crate::base::lookups::jaas_file::needed_jaas_file;
 use crate::base::prelude::*;
 use knowledge::kafka::{class, jaas, jaas_section};
 use knowledge::neighbour::variables::bare;
-use reading::source::Content;
 
 const HELP: &str = "Java cannot parse this JAAS configuration, and fails with \"Configuration Error\" or \"Could not find \
      a … entry\". Write the module, the word required, the options with their values in double quotes, and \
@@ -75,7 +74,7 @@ fn first_file(words: &str) -> Option<&str> {
 
 fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
     let source = cx.sources.file(file);
-    let Content::Text(text) = source.content() else { return Vec::new() };
+    let text = source.as_str();
     // Either the class or its package may be misspelt.
     if !(text.contains("LoginMod") || text.contains("kafka.common.security."))
         || source.name().contains("templates/")

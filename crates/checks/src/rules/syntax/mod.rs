@@ -15,6 +15,7 @@ mod joined_format_command;
 mod known_keys;
 mod list_entries;
 mod missing_cluster_id_variable;
+mod nul_bytes;
 mod problems;
 mod program_yaml;
 mod properties;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::unfilled_names::unfilled_names;
-use super::{list_entries, properties, unset_variable, variable_uses};
+use super::{list_entries, nul_bytes, properties, unset_variable, variable_uses};
 use crate::base::lookups::projects::is_only_for_scripts;
 use crate::base::lookups::{cost, jvm};
 use crate::base::prelude::*;
@@ -12,11 +12,12 @@ use knowledge::neighbour::Parser;
 use model::Table;
 use reading::comments;
 use reading::compose::{Problem, Starts};
-use reading::source::ReadError;
+use reading::source::{FileEncoding, ReadError};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut found = Sink::new();
     find(cx, &mut found);
+    nul_bytes::find(cx, &mut found);
     keep_cluster_ids_equal(&mut found);
     out.append(&mut found);
 }
@@ -206,8 +207,9 @@ impl Members {
 /// True when a file mentions Kafka, so that its unreadable part may be a node or a client; also for a file that is not text at all.
 fn speaks_of_kafka(cx: &WholeRun<'_>, file: FileId) -> bool {
     let file = cx.sources.file(file);
-    let code = comments::blank(file.name(), &String::from_utf8_lossy(file.bytes())).to_ascii_lowercase();
-    code.contains("kafka") || !file.is_utf8() && !code.contains("image")
+    let code = comments::blank(file.name(), &file.as_str().replace('\0', "")).to_ascii_lowercase();
+    let is_undecodable = file.encoding() == FileEncoding::Latin1 && file.name().contains("compose");
+    code.contains("kafka") || is_undecodable && !code.contains("image")
 }
 
 /// Names that services use but the project does not declare. If no service that Kafka needs uses them, they only matter if

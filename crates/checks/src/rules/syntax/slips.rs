@@ -1,4 +1,4 @@
-//! KL002, KL003, KL008, KL022, KL675: mistakes in the files of Ansible, Helm and Kustomize.
+//! KL001, KL002, KL003, KL008, KL022, KL675: mistakes in the files of Ansible, Helm and Kustomize.
 
 use crate::base::prelude::*;
 use model::slip::{Mistake, NameKind, Slip};
@@ -36,6 +36,16 @@ fn finding(program: &str, Slip { span, mistake }: &Slip) -> Finding {
             .effect(Effect::RefusesStart, None)
     };
     match mistake {
+        Mistake::Encoding(encoding) => {
+            let (message, label) = match encoding.is_utf16() {
+                true => ("this file is saved as UTF-16", "UTF-16 byte order mark"),
+                false => ("this file is not UTF-8 text", "not a valid UTF-8 character"),
+            };
+            Finding::new(Code::KL001, *span, message)
+                .label(label)
+                .help(format!("{program} rejects this file. Save it as UTF-8."))
+                .effect(Effect::RefusesStart, None)
+        }
         Mistake::Yaml(why) => broken(Code::KL002, "YAML", why).help(format!(
             "Check the indentation and the quotes on this line and the one before it. {program} rejects the \
              whole file."

@@ -6,7 +6,7 @@ use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
-        let Ok(text) = std::str::from_utf8(cx.sources.file(script.file).bytes()) else { continue };
+        let text = cx.sources.file(script.file).as_str();
         for finding in lost_options(script.file, text) {
             out.push(cx.about(cx.started_by(script.file), finding));
         }

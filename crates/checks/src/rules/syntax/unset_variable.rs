@@ -154,8 +154,7 @@ fn hyphens_of(cx: &WholeRun<'_>, deployment: &Deployment, out: &mut Sink) {
         let written = format!("${{{name}}}");
         let place = deployment.files.iter().find_map(|file| {
             let source = cx.sources.file(*file);
-            let at =
-                comments::blank(source.name(), std::str::from_utf8(source.bytes()).ok()?).find(&written)?;
+            let at = comments::blank(source.name(), source.as_str()).find(&written)?;
             Some(Span::new(*file, at..at + written.len()))
         });
         let Some(place) = place else { continue };

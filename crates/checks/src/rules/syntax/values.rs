@@ -7,6 +7,7 @@ use crate::base::prelude::*;
 use knowledge::kafka::catalog::Type;
 use model::DocumentKind;
 use reading::invisible;
+use reading::source::FileEncoding;
 
 /// The variables of a container.
 pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
@@ -167,8 +168,10 @@ pub(crate) fn in_file(cx: &OneFile<'_>, out: &mut Sink) {
         // A value that really is in ISO-8859-1 is right, and Java's escapes are ASCII. KL004 reports invisible characters.
         let is_foreign = |c: char| !c.is_ascii() && c != HOLE && invisible::name(c).is_none();
         let has_foreign = |part: Span| {
-            let bytes = source.bytes().get(part.range()).unwrap_or_default();
-            span.contains(part) && std::str::from_utf8(bytes).is_ok_and(|text| text.contains(is_foreign))
+            let text = source.text(part.range());
+            let is_latin1 = source.encoding() == FileEncoding::Latin1
+                && FileEncoding::Latin1.encode(&text).is_some_and(|bytes| str::from_utf8(&bytes).is_err());
+            span.contains(part) && !is_latin1 && text.contains(is_foreign)
         };
         // In a script, other text may be between the parts of a value.
         if !value.spans().into_iter().any(has_foreign) {

@@ -154,16 +154,16 @@ impl Built {
 /// folder. `None` if it does not define an image.
 pub fn read_file(
     file: FileId,
-    bytes: &[u8],
+    source: &str,
     build: &Build,
     is_folder: &dyn Fn(&str) -> bool,
 ) -> Option<Built> {
-    read(script::text_of(file, bytes).slice(), build, is_folder)
+    read(script::text_of(file, source).slice(), build, is_folder)
 }
 
 /// The commands of each `RUN`, in all stages.
-pub fn scripts(file: FileId, bytes: &[u8]) -> Vec<Script> {
-    let text = script::text_of(file, bytes);
+pub fn scripts(file: FileId, source: &str) -> Vec<Script> {
+    let text = script::text_of(file, source);
     let all = instructions(text.slice(), escape_sign(text.as_str()));
     let runs = all.iter().filter(|instruction| instruction.name == "RUN");
     runs.map(|run| script::parse_words(run.script().slice())).collect()
@@ -475,7 +475,7 @@ mod tests {
         let args = vec![(text("GIVEN"), Some(text("4.1.0")))];
         let target = target.map(text);
         let build = Build { folder: Some("app".to_owned()), args, target, ..Build::default() };
-        read_file(FileId(0), source.as_bytes(), &build, &|path| path == "app/conf")
+        read_file(FileId(0), source, &build, &|path| path == "app/conf")
     }
 
     #[test]

@@ -12,8 +12,8 @@ const JAVA_IMAGES: &str =
     "amazoncorretto eclipse-temurin openjdk sapmachine zulu-openjdk zulu-openjdk-alpine";
 
 /// The instructions that decide what a container does. An `ENV` is left out if `is_known` accepts its variables and no other line uses them.
-pub fn effective_steps(bytes: &[u8], is_known: &dyn Fn(&str) -> bool) -> Vec<String> {
-    let text = script::text_of(FileId(0), bytes);
+pub fn effective_steps(source: &str, is_known: &dyn Fn(&str) -> bool) -> Vec<String> {
+    let text = script::text_of(FileId(0), source);
     let escape = escape_sign(text.as_str());
     let is_unused = |(name, _): &(Text, Text)| {
         is_known(name.as_str()) && text.as_str().matches(name.as_str()).count() == 1
@@ -57,8 +57,8 @@ fn without_java_update(image: &str) -> String {
 }
 
 /// The images and stages after `FROM` and `--from`, as they are written.
-pub fn named_images(file: FileId, bytes: &[u8]) -> Vec<Text> {
-    let text = script::text_of(file, bytes);
+pub fn named_images(file: FileId, source: &str) -> Vec<Text> {
+    let text = script::text_of(file, source);
     let mut found = Vec::new();
     for instruction in instructions(text.slice(), escape_sign(text.as_str())) {
         let mut words = instruction.rest.slice().split(b' ');

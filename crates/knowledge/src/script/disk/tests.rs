@@ -7,7 +7,7 @@ const ORIGINAL: &str = "node.id=1\n#rack=a\nlisteners=A://:1\nadvertised.listene
 
 /// What is in the file after `script`.
 fn after(script: &str) -> Option<String> {
-    let text = |text: &str| text_of(FileId(0), text.as_bytes());
+    let text = |text: &str| text_of(FileId(0), text);
     let variables = [(text("HOST"), text("kafka-2"))];
     let shell = Shell { variables: &variables, has_no_others: true, repeats: true };
     let commands = shell.words(text(script).slice()).commands;

@@ -86,7 +86,7 @@ fn sibling(folder: &str, written: &str) -> Option<String> {
 
 /// The commands in the fenced or indented lines of a Markdown file.
 fn code_blocks(sources: &Sources, file: FileId) -> Vec<Script> {
-    let all = script::text_of(file, sources.file(file).bytes());
+    let all = script::text_of(file, sources.file(file).as_str());
     let mut is_fenced = false;
     let lines = all.slice().split(b'\n').filter_map(|line| {
         let text = line.as_str();

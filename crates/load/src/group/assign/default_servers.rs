@@ -16,7 +16,7 @@ pub(super) fn default_servers(sources: &Sources, model: &Model) -> HashMap<Span,
         if model.scripts.get(file).is_none() {
             continue;
         }
-        let script = script::parse_with_defaults(file, sources.name(file), sources.file(file).bytes());
+        let script = script::parse_with_defaults(file, sources.name(file), sources.file(file).as_str());
         for topic in Commands::of(&script).topics {
             let Some(servers) = topic.bootstrap.filter(|servers| servers.known().is_some()) else { continue };
             if commands.contains(&topic.span) {

@@ -315,7 +315,7 @@ impl<'s> Search<'s> {
                 continue;
             }
             if let Some(content) = paths(&above, name).find_map(|path| self.reader.content(&path).ok()) {
-                used.add_words_of(&comments::blank(name, &String::from_utf8_lossy(content.bytes())));
+                used.add_words_of(&comments::blank(name, content.as_str()));
             }
         }
     }

@@ -101,7 +101,7 @@ impl<'d> Disk<'d> {
         for unit in &units {
             let files = std::iter::once(unit).chain(reader.drop_ins.get(unit).into_iter().flatten());
             let code =
-                Vec::from_iter(files.map(|file| script::text_of(*file, reader.sources.file(*file).bytes())));
+                Vec::from_iter(files.map(|file| script::text_of(*file, reader.sources.file(*file).as_str())));
             starts::add_unit(parts, &code);
             for (key, value) in code.iter().flat_map(|text| script::unit_lines(text.slice())) {
                 texts.extend(
@@ -192,7 +192,7 @@ impl<'d> Disk<'d> {
     /// A text file without its comments.
     fn code(&self, name: &str) -> Option<String> {
         let file = self.opener.file(name).ok()?;
-        Some(comments::blank(name, std::str::from_utf8(file.content.bytes()).ok()?).into_owned())
+        Some(comments::blank(name, file.content.as_str()).into_owned())
     }
 
     /// The nearest first.

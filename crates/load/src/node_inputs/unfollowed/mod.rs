@@ -92,9 +92,9 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> (Un
     for name in names.into_iter().chain(other_code) {
         // The disk and git keep a record of what cannot be read, and the comparison is then refused.
         let Ok(content) = reader.content(&name) else { continue };
-        let lines = search.lines_in(&name, content.bytes(), &tasks);
-        let reviews = reviews::find(content.bytes());
-        let (digest, content) = (digest(content.bytes()), (!lines.is_empty()).then_some(content));
+        let lines = search.lines_in(&name, content.as_str(), &tasks);
+        let reviews = reviews::find(content.as_str());
+        let (digest, content) = (digest(&content), (!lines.is_empty()).then_some(content));
         found.insert(name, SearchedFile { digest, lines, content, reviews });
     }
     (found, limit.map(|limit| format!("the search for tasks that delete data was not finished: {limit}")))
@@ -149,7 +149,7 @@ impl Search<'_> {
     /// Returns whether one of them is new.
     fn add_tasks(&self, name: &str, tasks: &mut Tasks) -> bool {
         let Ok(content) = self.reader.content(name) else { return false };
-        let lines = self.code_lines(name, content.bytes(), tasks);
+        let lines = self.code_lines(name, content.as_str(), tasks);
         if !self.budget.spend(lines.len() * STEPS_PER_LINE + content.bytes().len() / 16) {
             return false;
         }
@@ -184,33 +184,32 @@ impl Search<'_> {
     }
 
     /// All lines of a file that do something; none if a quick look rules it out.
-    fn code_lines(&self, name: &str, bytes: &[u8], tasks: &Tasks) -> Vec<statements::Line> {
-        let text = String::from_utf8_lossy(bytes);
+    fn code_lines(&self, name: &str, text: &str, tasks: &Tasks) -> Vec<statements::Line> {
         let is_worth_it = || {
-            self.projects.may_be_in(&text)
-                || self.data.may_be_in(&text)
-                || self.assignments.may_be_in(&text)
-                || self.shared.are_used_in(&text)
-                || tasks.may_be_in(&text)
+            self.projects.may_be_in(text)
+                || self.data.may_be_in(text)
+                || self.assignments.may_be_in(text)
+                || self.shared.are_used_in(text)
+                || tasks.may_be_in(text)
         };
-        if bytes.contains(&0) || !is_worth_it() {
+        if text.contains('\0') || !is_worth_it() {
             return Vec::new();
         }
 
         let code = match self.reader.sources.find(name) {
             Some(file) => self.reader.code(file).as_str().to_owned(),
-            None => comments::blank(name, &text).into_owned(),
+            None => comments::blank(name, text).into_owned(),
         };
         statements::lines(&code, &self.shared)
     }
 
-    fn lines_in(&self, name: &str, bytes: &[u8], tasks: &Tasks) -> Vec<Line> {
-        let lines = self.code_lines(name, bytes, tasks);
+    fn lines_in(&self, name: &str, text: &str, tasks: &Tasks) -> Vec<Line> {
+        let lines = self.code_lines(name, text, tasks);
         if lines.is_empty() {
             return Vec::new();
         }
         let (followed, caller) = (self.followed.in_file(name), self.projects.caller(name, &lines));
-        let may_reach_compose = self.assignments.may_reach_compose(name, bytes, &lines);
+        let may_reach_compose = self.assignments.may_reach_compose(name, text.as_bytes(), &lines);
 
         let (mut found, mut rest) = (Vec::new(), lines.as_slice());
         while let Some(statement) = Statement::first_in(rest) {

@@ -10,11 +10,10 @@ const SIGNS: [&str; 5] = ["#", "//", "--", "REM", "::"];
 /// The most lines that one comment covers, so that a file full of comments costs no more than its length.
 const MOST_LINES: usize = 50;
 
-pub(super) fn find(bytes: &[u8]) -> Vec<Review> {
-    if memchr::memmem::find(bytes, MARK.as_bytes()).is_none() {
+pub(super) fn find(text: &str) -> Vec<Review> {
+    if !text.contains(MARK) {
         return Vec::new();
     }
-    let text = String::from_utf8_lossy(bytes);
     let lines = Vec::from_iter(text.lines().map(str::trim));
 
     let mut reviews = Vec::new();

@@ -9,7 +9,6 @@ use model::Platform;
 use reading::compose::Project;
 use reading::container::{OtherOption, Switches};
 use reading::jinja;
-use reading::source::Content;
 use reading::yaml::{Kind, NodeId};
 
 pub(super) const STARTING: [&str; 2] = ["docker_container", "podman_container"];
@@ -20,7 +19,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
     let mut out = Vec::new();
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
         let source = reader.sources.file(*file);
-        if !matches!(source.content(), Content::Text(text) if text.contains("_container:")) {
+        if !source.as_str().contains("_container:") {
             continue;
         }
         let tree = reader.yaml(*file);

@@ -65,7 +65,7 @@ fn of_host(reader: &mut Reader<'_>, setup: &Setup, commands: Vec<Traced>) -> Vec
 
         ids.extend(text.slice().split(b'\n').filter_map(in_variable));
         if by_name::is_sh(path) || path.ends_with(".service") {
-            ids.extend(in_formats(&script::parse_file(text.file(), path, text.as_str().as_bytes())));
+            ids.extend(in_formats(&script::parse_file(text.file(), path, text.as_str())));
         }
     }
 

@@ -13,7 +13,7 @@ pub(super) fn read(
     inventory: &mut Inventory,
     budget: &Budget,
 ) -> Option<()> {
-    let text = script::text_of(file, reader.sources.file(file).bytes());
+    let text = script::text_of(file, reader.sources.file(file).as_str());
     let (mut group, mut section) = (UNGROUPED, "hosts");
     for line in words::lines(&text).map(Slice::trim).filter(|line| !line.is_empty()) {
         if line.as_str().starts_with(['#', ';']) {

@@ -31,8 +31,8 @@ pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
     let named = named.filter(|name| has_name_of_ini(path::file_name(name)));
 
     for name in distinct(names.iter().chain(named).filter(|name| may_be_ini(name))) {
-        if let Ok(bytes) = files.read(name)
-            && let Some(sign) = group_in_ini(name, &bytes)
+        if let Ok(content) = reader.content(name)
+            && let Some(sign) = group_in_ini(name, content.bytes())
             && !files.is_ignored(name)
             && let Ok(file) = reader.open(name)
         {

@@ -169,8 +169,9 @@ fn files_of(repository: &Repository<'_, '_>, source: &Source) -> Vec<String> {
 }
 
 fn part(reader: &mut Reader<'_>, name: &str) -> Option<Part> {
-    let Ok(text) = reader.files.read(name) else { return Some(Part::Dynamic) };
-    let lines = || signs::lines(&text).map(|line| line.text);
+    let Ok(content) = reader.content(name) else { return Some(Part::Dynamic) };
+    let text = content.bytes();
+    let lines = || signs::lines(text).map(|line| line.text);
     if let Some(plugin) = lines().find(|line| line.starts_with("plugin:")) {
         return Some(if plugin.contains("constructed") { Part::Constructed } else { Part::Dynamic });
     }
@@ -178,7 +179,7 @@ fn part(reader: &mut Reader<'_>, name: &str) -> Option<Part> {
         return Some(Part::Dynamic);
     }
 
-    let is_yaml = has_any(&text, &["vars:", "hosts:", "children:"]);
+    let is_yaml = has_any(text, &["vars:", "hosts:", "children:"]);
     let is_ini = lines().any(|line| line.starts_with('[') && line.ends_with(']'))
         || lines().all(|line| line.split_whitespace().nth(1).is_some_and(|word| word.find('=') > Some(0)));
     if !is_yaml && !is_ini {
@@ -192,7 +193,7 @@ fn part(reader: &mut Reader<'_>, name: &str) -> Option<Part> {
         if keys.is_empty() || !keys.iter().all(|(key, _)| followed::has(KEYS_OF_GROUP, key.source())) {
             return None;
         }
-        has_any(&text, &[" hosts:"])
+        has_any(text, &[" hosts:"])
     } else {
         let is_for_hosts = |title: &str| !title.ends_with(":vars]") && !title.ends_with(":children]");
         is_for_hosts(lines().next()?) || lines().any(|line| line.starts_with('[') && is_for_hosts(line))

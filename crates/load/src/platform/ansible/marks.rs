@@ -68,7 +68,7 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
         if self.open.len() == before {
             return;
         }
-        let source = script::text_of(template, self.sources().file(template).bytes());
+        let source = script::text_of(template, self.sources().file(template).as_str());
         for tag in source.slice().split(b'{').filter(|tag| tag.as_str().starts_with('%')) {
             self.expression(tag.range(0..tag.as_str().find("%}").unwrap_or(tag.as_str().len())).span());
         }
@@ -150,13 +150,11 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
         let found = ["templates", "files"].map(|kind| self.run.find(self.context, kind, written));
         for name in found.concat() {
             if self.followed.insert(name.clone())
-                && let Ok(bytes) = self.run.repository.reader.files.read(&name)
-                && self.run.spend(bytes.len() / 16)
+                && let Ok(content) = self.run.repository.reader.content(&name)
+                && self.run.spend(content.bytes().len() / 16)
             {
-                self.marks.push(Mark::new(&bytes, place));
-                self.open.extend(
-                    name.ends_with(".j2").then(|| Text::decoded(String::from_utf8_lossy(&bytes), place)),
-                );
+                self.marks.push(Mark::new(&content, place));
+                self.open.extend(name.ends_with(".j2").then(|| Text::decoded(content.as_str(), place)));
             }
         }
     }

@@ -188,11 +188,11 @@ impl Run<'_, '_, '_> {
                 }
                 let counts =
                     is_wanted(name, &path, source.bytes()) || (is_template && is_for_client(source.bytes()));
-                if !counts || source.content().utf16().is_some() {
+                if !counts {
                     return None;
                 }
 
-                let text = script::text_of(file, source.bytes());
+                let text = script::text_of(file, source.as_str());
                 // A property file that is only copied is read where it is, together with the tasks that edit it.
                 if !is_template && name.ends_with(".properties") {
                     self.may_write(step, &path);

@@ -58,7 +58,7 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
         } else if ends_with_any(&file.path, &[".container", ".sh"]) {
             let rendered = filled.text.to_file(&mut reader.sources);
             scripts.push((
-                script::parse_file(rendered, &file.path, filled.text.as_str().as_bytes()).without_messages(),
+                script::parse_file(rendered, &file.path, filled.text.as_str()).without_messages(),
                 file.chance,
             ));
         } else if let Some(text) = server_text(filled) {

@@ -69,8 +69,8 @@ impl Programs {
     pub(super) fn add_containers(&mut self, sources: &Sources, host: &Host, deployment: Deployment) {
         let Some(file) = deployment.files.first().copied() else { return };
         let connects = deployment.processes.iter().any(|process| process.variable_names().any(names_servers));
-        let text = String::from_utf8_lossy(sources.file(file).bytes());
-        if connects && self.is_new(host, sources.template_of(file), &text) {
+        let text = sources.file(file).as_str();
+        if connects && self.is_new(host, sources.template_of(file), text) {
             self.found.deployments.push(deployment);
         }
     }

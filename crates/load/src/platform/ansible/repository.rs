@@ -211,11 +211,11 @@ impl<'r, 'a> Repository<'r, 'a> {
     fn find_ignore_lines(&self, folder: &str) -> Vec<String> {
         let mut found = Vec::new();
         for above in path::upwards(folder) {
-            let text = self.reader.files.read(&path::child(above, ".gitignore")).unwrap_or_default();
+            let Ok(text) = self.reader.content(&path::child(above, ".gitignore")) else { continue };
             let counts = |line: &&str| {
                 above == folder || line.contains(path::file_name(folder)) || data::is_vault(line)
             };
-            found.extend(signs::lines(&text).map(|line| line.text).filter(counts).map(str::to_owned));
+            found.extend(signs::lines(text.bytes()).map(|line| line.text).filter(counts).map(str::to_owned));
         }
 
         // A checkout that has some of the ignored files is the one in which Ansible runs.
@@ -291,13 +291,13 @@ impl<'r, 'a> Repository<'r, 'a> {
         };
 
         let mut found = HashSet::default();
-        for text in self.paths.iter().filter(may_use).filter_map(|file| self.reader.files.read(file).ok()) {
+        for text in self.paths.iter().filter(may_use).filter_map(|file| self.reader.content(file).ok()) {
             // A variable is used in a tag, or in the condition of a task.
-            if !has_any(&text, &["{{", "{%", "when:", "that:", "until:"]) {
+            if !has_any(text.bytes(), &["{{", "{%", "when:", "that:", "until:"]) {
                 continue;
             }
 
-            let words = signs::lines(&text).flat_map(|line| line.text.split_inclusive(is_between));
+            let words = signs::lines(text.bytes()).flat_map(|line| line.text.split_inclusive(is_between));
             let used = words.filter(|word| !word.ends_with([':', '=']));
             found.extend(used.map(|word| word.trim_end_matches(is_between).to_owned()));
         }
@@ -307,8 +307,8 @@ impl<'r, 'a> Repository<'r, 'a> {
     /// The `ansible.cfg` in this folder, or the nearest one above it.
     pub(super) fn config(&self, home: &str) -> Rc<Config> {
         let read = |folder: &str| {
-            let text = self.reader.files.read(&path::child(folder, "ansible.cfg")).ok()?;
-            Some(Config::parse(&text, folder))
+            let text = self.reader.content(&path::child(folder, "ansible.cfg")).ok()?;
+            Some(Config::parse(text.bytes(), folder))
         };
         let nearest = || Rc::new(path::upwards(home).find_map(read).unwrap_or_default());
         Rc::clone(self.configs.borrow_mut().entry(home.to_owned()).or_insert_with(nearest))
@@ -320,8 +320,9 @@ impl<'r, 'a> Repository<'r, 'a> {
         self.once(goal, file, depth, |repository| {
             // Roles may have archives, too.
             let is_text = ends_with_any(file, &by_name::ANSIBLE_TEXTS) || file.contains("templates/");
-            let Some(Ok(text)) = is_text.then(|| repository.reader.files.read(file)) else { return false };
-            if goal.is_in(file, &text) {
+            let Some(Ok(content)) = is_text.then(|| repository.reader.content(file)) else { return false };
+            let text = content.bytes();
+            if goal.is_in(file, text) {
                 return true;
             }
             let (mut roles, mut files) = (Vec::new(), Vec::new());
@@ -408,7 +409,7 @@ fn fact_modules(reader: &Reader<'_>, paths: &[String]) -> HashSet<String> {
             path::file_name(path::parent(file)),
             "library" | "action_plugins" | "modules" | "action"
         );
-        if is_module && reader.files.read(file).is_ok_and(|text| has_any(&text, &["ansible_facts"])) {
+        if is_module && reader.content(file).is_ok_and(|text| has_any(text.bytes(), &["ansible_facts"])) {
             found.extend(path::file_name(file).split('.').next().map(str::to_owned));
         }
     }

@@ -14,7 +14,6 @@ use knowledge::image::{self};
 use knowledge::kafka::mention;
 use model::BuildSource;
 use reading::compose::Build;
-use reading::source::Content;
 use reading::text::HOLE;
 use recipes::Recipe;
 
@@ -246,8 +245,8 @@ fn local_name<'r>(image: &Reference<'r>) -> &'r str {
 fn dockerfiles_about_kafka(reader: &Reader<'_>) -> Vec<String> {
     let mut files = reader.files.listed(&|name| by_name::dockerfile_variant(name).is_some());
     files.retain(|name| {
-        let Ok(bytes) = reader.files.read(name) else { return false };
-        has_any(Content::from(bytes).bytes(), &["kafka", "cp-server"]) && !reader.files.is_ignored(name)
+        let Ok(content) = reader.content(name) else { return false };
+        has_any(content.bytes(), &["kafka", "cp-server"]) && !reader.files.is_ignored(name)
     });
     files
 }

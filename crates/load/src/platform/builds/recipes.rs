@@ -39,7 +39,7 @@ pub(super) fn of_folder(reader: &Reader<'_>, dockerfile: &str) -> Option<Recipe>
 /// The build for a Dockerfile under `[images]`. Its context is the nearest folder that has something that it copies.
 pub(super) fn of_dockerfile(reader: &mut Reader<'_>, name: &str) -> Option<Build> {
     let file = reader.open(name).ok()?;
-    let text = script::text_of(file, reader.sources.file(file).bytes());
+    let text = script::text_of(file, reader.sources.file(file).as_str());
     let copied = dockerfile::copied_patterns(text.slice());
     let is_context = |folder: &&str| {
         copied.iter().any(|one| reader.files.kind(&path::join(folder, one.as_str())) != Kind::Missing)
@@ -84,9 +84,9 @@ fn with_included_files(reader: &Reader<'_>, makefile: FileId) -> Script {
     let read = |name: &str| {
         let file = Some(path::join(path::parent(source.name()), name))
             .filter(|file| reader.files.kind(file) == Kind::File)?;
-        Some(String::from_utf8_lossy(reader.content(&file).ok()?.bytes()).into_owned())
+        Some(reader.content(&file).ok()?.as_str().to_owned())
     };
-    script::parse_makefile(&script::text_of(makefile, source.bytes()), &read)
+    script::parse_makefile(&script::text_of(makefile, source.as_str()), &read)
 }
 
 fn in_routines(reader: &Reader<'_>, role: Role, routines: &[Routine]) -> Vec<Recipe> {

@@ -119,7 +119,7 @@ impl Example {
     }
 
     fn is_used_by(&self, project: &Deployment, sources: &Sources) -> bool {
-        let texts = project.files.iter().map(|file| String::from_utf8_lossy(sources.file(*file).bytes()));
+        let texts = project.files.iter().map(|file| sources.file(*file).as_str());
         for text in texts {
             // A name without `$` counts too, since `environment` may pass it on as it is.
             let mut words = text.split(|c: char| !c.is_ascii_alphanumeric() && c != '_');

@@ -219,7 +219,7 @@ fn env_files(reader: &Reader<'_>, projects: &[Started]) -> Vec<EnvFile> {
             return None;
         }
 
-        let content = reading::source::Content::from(reader.files.read(&path).ok()?);
+        let content = reader.content(&path).ok()?;
         let names = signs::lines(content.bytes())
             .filter_map(|line| Some(line.pair()?.0.trim_start_matches("export ").to_owned()));
         Some(EnvFile { names: names.collect(), path })

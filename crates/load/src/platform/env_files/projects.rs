@@ -100,7 +100,7 @@ fn users(reader: &Reader<'_>, projects: &[Started], base: &[usize], target: &Tar
 /// The value of `COMPOSE_FILE` in an env file.
 fn chosen_files(reader: &Reader<'_>, env_file: &str) -> Option<String> {
     let content = reader.content(env_file).ok()?;
-    let text = String::from_utf8_lossy(content.bytes());
+    let text = content.as_str();
     let list = text.lines().rev().find_map(|line| line.strip_prefix("COMPOSE_FILE="))?;
     Some(list.trim().trim_matches(['"', '\'']).to_owned())
 }

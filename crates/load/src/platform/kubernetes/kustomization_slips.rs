@@ -26,7 +26,7 @@ pub(crate) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> Sli
     let mut all = Vec::new();
     for file in leading_to_nodes(reader, model, objects) {
         let tree = reader.yaml(file);
-        match yaml_slips::syntax_error(&tree) {
+        match yaml_slips::invalid_byte(&reader.sources, file).or_else(|| yaml_slips::syntax_error(&tree)) {
             // Another program fills it in first.
             Some(_) if signs::lines(tree.source().as_bytes()).any(|line| has_tag(line.text)) => {}
             Some(slip) if model.unread.iter().any(|told| told.span == slip.span) => {}

@@ -318,7 +318,7 @@ pub(crate) fn bodies(reader: &Reader<'_>, objects: &Objects, folder: &str, patch
     let text = [patch, patch.at("path"), patch.at("patch")].into_iter().find_map(Value::scalar);
     let found = text.map(|text| match reader.sources.find(&path::join(folder, text.as_str())) {
         Some(file) => objects.values(reader, file).into_iter().map(|value| value.into_owned()).collect(),
-        None => Value::documents(&yaml::parse(text.file(), &Content::Text(text.as_str().into()), false)),
+        None => Value::documents(&yaml::parse(text.file(), &Content::utf8(text.as_str()), false)),
     });
     found.filter(|all: &Vec<Value>| !all.is_empty()).unwrap_or_else(|| vec![Value::Missing])
 }

@@ -9,7 +9,7 @@ use crate::shared::value::Value;
 use knowledge::bitnami_chart::Version;
 use model::applied::Deployer;
 use reading::parallel;
-use reading::source::{Content, File};
+use reading::source::File;
 use reading::text::Encoding;
 use reading::yaml::{self, Problem};
 
@@ -281,14 +281,7 @@ pub(super) fn in_file(sources: &Sources, file: FileId) -> Vec<Object> {
 }
 
 fn parse(file: FileId, source: &File) -> Tree {
-    let content = match source.content() {
-        // kubectl replaces bytes that are not UTF-8. One character for each byte keeps the spans right.
-        Content::Bytes(bytes) => {
-            Vec::from_iter(bytes.iter().map(|byte| if byte.is_ascii() { *byte } else { b'_' })).into()
-        }
-        content => content.clone(),
-    };
-    yaml::parse(file, &content, source.may_have_directive())
+    yaml::parse(file, source.content(), source.may_have_directive())
 }
 
 fn objects(tree: &Tree, name: &str) -> Vec<Object> {

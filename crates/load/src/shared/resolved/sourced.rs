@@ -122,8 +122,8 @@ impl<'f> SourcedFiles<'f> {
         }
         load.possible_paths(self.sources).into_iter().find_map(|path| {
             let parse = || {
-                let bytes = self.files.read(&path).ok()?;
-                Some(Rc::new(SourcedFile::parse(path.clone(), &bytes, reading)))
+                let content = self.files.content(&path).ok()?;
+                Some(Rc::new(SourcedFile::parse(path.clone(), content.as_str(), reading)))
             };
             self.by_path.borrow_mut().entry((path.clone(), reading)).or_insert_with(parse).clone()
         })
@@ -131,12 +131,12 @@ impl<'f> SourcedFiles<'f> {
 }
 
 impl SourcedFile {
-    fn parse(path: String, bytes: &[u8], reading: Reading) -> SourcedFile {
+    fn parse(path: String, source: &str, reading: Reading) -> SourcedFile {
         let mut file = SourcedFile { path, variables: Vec::new(), loads_more: false };
         let mut exports_all = false;
-        let text = script::text_of(FileId(0), bytes);
+        let text = script::text_of(FileId(0), source);
         let lines = makefile::lines(text.slice());
-        for command in &script::parse_script(FileId(0), bytes).commands {
+        for command in &script::parse_script(FileId(0), source).commands {
             file.loads_more |= loads_more(command);
             exports_all |= command.texts().eq(["set", "-a"]) || command.has_word("allexport");
             let is_exported = exports_all || command.program() == "export";
@@ -145,10 +145,10 @@ impl SourcedFile {
             for (name, value) in &command.assignments {
                 let literal = match reading {
                     _ if !is_plain => None,
-                    Reading::ByMake if has_quotes(bytes, name) => {
+                    Reading::ByMake if has_quotes(source, name) => {
                         of_make.as_ref().and_then(|own| literal(name, &own.value))
                     }
-                    Reading::AsWritten if has_quotes(bytes, name) => None,
+                    Reading::AsWritten if has_quotes(source, name) => None,
                     _ => literal(name, value),
                 };
                 file.variables.push(SourcedVariable { name: name.to_string(), is_exported, literal });
@@ -184,9 +184,9 @@ fn assignment_of_make<'c>(lines: &[Line<'c>], command: &Command) -> Option<Assig
 }
 
 /// Whether the value behind this `name` has quotes. Only a shell that reads the file itself removes them.
-fn has_quotes(bytes: &[u8], name: &Text) -> bool {
-    let line = bytes.iter().skip(name.span().range().end).take_while(|byte| **byte != b'\n');
-    line.copied().any(|byte| matches!(byte, b'"' | b'\''))
+fn has_quotes(source: &str, name: &Text) -> bool {
+    let mut line = source.bytes().skip(name.span().range().end).take_while(|byte| *byte != b'\n');
+    line.any(|byte| matches!(byte, b'"' | b'\''))
 }
 
 fn loads_more(command: &Command) -> bool {

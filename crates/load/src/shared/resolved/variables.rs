@@ -210,7 +210,7 @@ fn loaded_value(file: &SourcedFile, variable: &SourcedVariable, is_certain: bool
 fn whole_settings(sources: &Sources) -> HashSet<String> {
     let mut names = HashSet::default();
     for file in sources.ids().filter(|file| by_name::is_read_as_yaml(sources.name(*file))) {
-        for line in String::from_utf8_lossy(sources.file(file).bytes()).lines() {
+        for line in sources.file(file).as_str().lines() {
             let Some((key, value)) =
                 line.split_once("KAFKA_").and_then(|(_, rest)| rest.split_once([':', '=']))
             else {
@@ -234,7 +234,7 @@ fn words_in_yaml(sources: &Sources) -> HashSet<String> {
     for file in sources.ids() {
         let name = sources.name(file);
         if role_of(name) == Some(Role::Yaml) && !by_name::has_commands(name) {
-            let text = String::from_utf8_lossy(sources.file(file).bytes());
+            let text = sources.file(file).as_str();
             words.extend(text.split(|c| !is_in_name(c)).map(str::to_owned));
         }
     }

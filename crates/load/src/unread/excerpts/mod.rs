@@ -28,7 +28,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Excerpt> {
     for file in files.into_keys().filter(|file| !with_comments.contains(file)) {
         let source = reader.sources.file(file);
         if source.may_have_directive() {
-            reader.log.comments.extend(script::comment_lines(file, source.bytes()));
+            reader.log.comments.extend(script::comment_lines(file, source.as_str()));
         }
     }
     found
@@ -90,12 +90,10 @@ fn is_open(reader: &Reader<'_>, node: &Node) -> bool {
 /// In a template, `#}` and `//` do not start comments, so only a script loses its comments and messages here.
 fn text_of(reader: &Reader<'_>, file: FileId) -> Text {
     let source = reader.sources.file(file);
-    match std::str::from_utf8(source.bytes()) {
-        Ok(text) if !by_name::is_script(source) => {
-            Text::literal(text, Span::new(file, 0..text.len()), Encoding::default())
-        }
-        _ => reader.code(file),
+    if by_name::is_script(source) {
+        return reader.code(file);
     }
+    Text::literal(source.as_str(), Span::new(file, 0..source.bytes().len()), Encoding::default())
 }
 
 fn in_file(

@@ -231,8 +231,8 @@ impl<'r, 'f> Resolver<'r, 'f> {
 
     /// The files in `COMPOSE_FILE`, if one of the `env_files` sets it.
     fn listed_files(&mut self, folder: &str, env_files: &[String]) -> Option<Vec<String>> {
-        let mut contents = env_files.iter().filter_map(|file| self.finder.files.read(file).ok());
-        if !contents.any(|bytes| memchr::memmem::find(&bytes, b"COMPOSE_FILE").is_some()) {
+        let mut contents = env_files.iter().filter_map(|file| self.finder.files.content(file).ok());
+        if !contents.any(|content| content.as_str().contains("COMPOSE_FILE")) {
             return None;
         }
         let spec = Spec { folder: folder.to_owned(), env_files: env_files.to_vec(), ..Spec::default() };

@@ -4,7 +4,7 @@ use super::*;
 use crate::source::Content;
 
 fn read(source: &str) -> Tree {
-    parse(FileId(0), &Content::Text(source.into()), true)
+    parse(FileId(0), &Content::utf8(source), true)
 }
 
 /// The bytes of a span.
@@ -391,7 +391,7 @@ fn parts_of_a_text_point_at_their_bytes() {
 fn check(source: &str) {
     let mut tree = read(source);
     let comments = std::mem::take(&mut tree.comments);
-    let without = parse(FileId(0), &Content::Text(source.into()), false);
+    let without = parse(FileId(0), &Content::utf8(source), false);
     assert_eq!(format!("{without:?}"), format!("{tree:?}"), "comments change nothing else");
     for problem in tree.problems() {
         let place = at(source, tree.place(problem));
@@ -483,7 +483,7 @@ fn hostile_input() {
     let tree = read("a: 1\rb: 2\r");
     assert_eq!(entries(&tree, &[]), "a: 1, b: 2");
     // Input that is not UTF-8, and ids of another tree.
-    let tree = parse(FileId(0), &Content::from(b"a: \xff\n".to_vec()), true);
+    let tree = parse(FileId(0), &Content::decode(b"a: \xff\0\n"), true);
     assert!(matches!(tree.problems(), [Problem::Syntax { span, .. }] if span.start == 3));
     assert_eq!(tree.str(NodeId(99)), None);
     assert_eq!(tree.entries(NodeId(99)), []);

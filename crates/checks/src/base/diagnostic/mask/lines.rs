@@ -1,6 +1,5 @@
 //! Finds the secrets of a text line by line: a secret may continue on the lines below its key.
 
-use std::borrow::Cow;
 use std::ops::Range;
 
 use reading::sort::Order as _;
@@ -46,17 +45,11 @@ impl State {
 
 /// The byte ranges of `file` that must be hidden, as returned by [`secrets`].
 pub fn of_file(file: &File) -> Vec<Range<usize>> {
-    let text = text_of(file);
-    let mut found = secrets(&text);
-    found.extend(super::stray_lines::below_secret_keys(file.name(), &text));
+    let text = file.as_str();
+    let mut found = secrets(text);
+    found.extend(super::stray_lines::below_secret_keys(file.name(), text));
     found.extend_from_slice(file.hidden());
     merge(found)
-}
-
-/// The text of `file`, in which each character is at the place of its bytes.
-pub(super) fn text_of(file: &File) -> Cow<'_, str> {
-    let ascii = |b: &u8| if b.is_ascii() { char::from(*b) } else { 'x' };
-    std::str::from_utf8(file.bytes()).map_or_else(|_| file.bytes().iter().map(ascii).collect(), Cow::Borrowed)
 }
 
 /// Those of `secrets` that overlap `range`. They are sorted and do not overlap each other.

@@ -8,7 +8,7 @@ use std::ops::Range;
 use super::harmless::{
     Trust, is_name_part, is_name_with_digits, is_option, is_ordinary, is_setting, speaks_for_itself, trust,
 };
-use super::lines::{merge, text_of};
+use super::lines::merge;
 use super::remarks;
 use crate::base::diagnostic::deletion::real_name;
 use reading::source::{File, path};
@@ -32,17 +32,17 @@ fn extensions(file: &File) -> impl Iterator<Item = &str> {
 
 /// The byte ranges of `file` that are not known to be harmless: sorted, without overlaps, each within a line.
 pub fn unknown(file: &File) -> Vec<Range<usize>> {
-    let text = text_of(file);
+    let text = file.as_str();
     let mut words =
-        WordScanner { is_code: by_name::is_source(real_name(file)), ..WordScanner::default() }.read(&text);
+        WordScanner { is_code: by_name::is_source(real_name(file)), ..WordScanner::default() }.read(text);
     if jinja::is_template(real_name(file)) || text.contains("hostvars") {
-        words.retain(|word| !is_variable(&text, word));
+        words.retain(|word| !is_variable(text, word));
     }
     if text.contains(".Values.") {
-        words.retain(|word| !is_name_in_chart(&text, word));
+        words.retain(|word| !is_name_in_chart(text, word));
     }
     if is_list_of_hosts(file) {
-        words.retain(|word| !is_host(&text, word));
+        words.retain(|word| !is_host(text, word));
     }
     words
 }

@@ -133,7 +133,7 @@ impl Instructions<'_> {
     fn only_changed_file(&self, node: &Node) -> Option<&str> {
         let (old, new) = (&self.before.report.sources, &self.after.report.sources);
         let is_unchanged = |file: FileId| {
-            old.find(new.name(file)).is_some_and(|was| old.file(was).bytes() == new.file(file).bytes())
+            old.find(new.name(file)).is_some_and(|was| old.file(was).content() == new.file(file).content())
         };
         let own = new.file(node.anchor.file);
         let is_template = own.bytes().windows(2).any(|pair| matches!(pair, b"${" | b"{{"));

@@ -18,7 +18,10 @@ pub(in super::super) fn of_inventory(reader: &mut Reader<'_>, found: &Found) -> 
     }
 
     if !found.is_yaml {
-        return ini::find(&script::text_of(file, source.bytes()));
+        if let Some(slip) = utf16(&reader.sources, file) {
+            return vec![slip];
+        }
+        return ini::find(&script::text_of(file, source.as_str()));
     }
     let mut slips = in_yaml(reader, file);
     keywords::in_groups(&data::read(reader, file), &mut slips);
@@ -51,11 +54,24 @@ pub(super) fn of_yaml(repository: &mut Repository<'_, '_>, file: FileId) -> Vec<
 }
 
 fn in_yaml(reader: &Reader<'_>, file: FileId) -> Vec<Slip> {
+    if let Some(slip) =
+        utf16(&reader.sources, file).or_else(|| yaml_slips::invalid_byte(&reader.sources, file))
+    {
+        return vec![slip];
+    }
+
     let tree = reader.yaml(file);
     match yaml_slips::syntax_error(&tree).or_else(|| second_document(&tree)) {
         Some(slip) => vec![slip],
         None => yaml_slips::repeated_keys(&tree),
     }
+}
+
+/// Ansible decodes each file as UTF-8, whatever its byte order mark says.
+fn utf16(sources: &Sources, file: FileId) -> Option<Slip> {
+    let content = sources.file(file).content();
+    let span = Span::new(file, 0..content.mark_len());
+    content.encoding().is_utf16().then(|| Slip { span, mistake: Mistake::Encoding(content.encoding()) })
 }
 
 fn second_document(tree: &Tree) -> Option<Slip> {
@@ -70,7 +86,7 @@ pub(in super::super) fn hide_secrets(sources: &mut Sources, slips: &[Slip]) {
     let files: HashSet<FileId> = slips.iter().map(|slip| slip.span.file).collect();
     for file in files {
         let is_vault = data::is_vault(sources.name(file));
-        let text = script::text_of(file, sources.file(file).bytes());
+        let text = script::text_of(file, sources.file(file).as_str());
         for line in words::lines(&text) {
             let end = line.as_str().find([':', '=']);
             let key = line.range(0..end.unwrap_or(0)).trim();

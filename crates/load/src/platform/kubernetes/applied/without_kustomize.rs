@@ -53,8 +53,8 @@ impl NamedPaths {
 
         let mut found = NamedPaths::default();
         for name in reader.files.listed(&may_apply) {
-            let Ok(bytes) = reader.files.read(&name) else { continue };
-            let code = comments::blank(&name, &String::from_utf8_lossy(&bytes)).replace("\\\n", " ");
+            let Ok(content) = reader.content(&name) else { continue };
+            let code = comments::blank(&name, content.as_str()).replace("\\\n", " ");
             for line in code.lines() {
                 let command = kubectl_command(line);
                 // A guide may also list a file without applying it.

@@ -31,15 +31,15 @@ fn note(reader: &mut Reader<'_>, all: Vec<Slip>) {
 }
 
 fn in_file(reader: &Reader<'_>, file: FileId) -> Vec<Slip> {
-    let tree = reader.yaml(file);
-    match (reader.sources.file(file).content(), tree.problems().first()) {
+    let content = reader.sources.file(file).content();
+    match content.first_invalid() {
         // git-crypt has encrypted it.
-        (Content::Bytes(bytes), _) if bytes.contains(&0) => Vec::new(),
-        (Content::Bytes(_), Some(problem)) => {
+        Some(_) if content.is_binary() => Vec::new(),
+        Some(invalid) => {
             let mistake = Mistake::Yaml("this is not UTF-8 text; save it as UTF-8".to_owned());
-            vec![Slip { span: tree.place(problem), mistake }]
+            vec![Slip { span: Span::new(file, invalid), mistake }]
         }
-        _ => in_tree(&tree),
+        None => in_tree(&reader.yaml(file)),
     }
 }
 
@@ -71,7 +71,7 @@ fn inline(reader: &Reader<'_>, values: &Value) -> Vec<Slip> {
 }
 
 fn in_text(text: &Text) -> Vec<Slip> {
-    let mut found = in_tree(&yaml::parse(text.file(), &Content::Text(text.as_str().into()), false));
+    let mut found = in_tree(&yaml::parse(text.file(), &Content::utf8(text.as_str()), false));
     let outside = |span: Span| text.slice().range(span.range()).span();
     for slip in &mut found {
         slip.span = outside(slip.span);

@@ -10,7 +10,8 @@ pub(super) fn find(reader: &mut Reader<'_>) -> Vec<Install> {
     let files = reader.files;
     let mut found = Vec::new();
     for name in files.listed(&|name| name.ends_with(".tf")) {
-        if !files.read(&name).is_ok_and(|bytes| has_any(&bytes, &["helm_release"])) || files.is_ignored(&name)
+        if !reader.content(&name).is_ok_and(|content| has_any(content.bytes(), &["helm_release"]))
+            || files.is_ignored(&name)
         {
             continue;
         }

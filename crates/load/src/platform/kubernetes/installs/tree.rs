@@ -141,7 +141,7 @@ pub(crate) fn as_received(values: &Value) -> Value {
 
 /// The first document of YAML that is itself a scalar in a file; `None` if it is not valid.
 pub(crate) fn inside(outer: &Text) -> Option<Value> {
-    let tree = yaml::parse(outer.file(), &Content::Text(outer.as_str().into()), false);
+    let tree = yaml::parse(outer.file(), &Content::utf8(outer.as_str()), false);
     let part = |span: Span| outer.slice().range(span.range());
     let text = |inner: &Text| {
         let mut out = Text::at(part(inner.place()).span());

@@ -105,7 +105,7 @@ mod tests {
             ("helm install strimzi strimzi/strimzi-kafka-operator", None),
             ("helm install cleaner strimzi/strimzi-drain-cleaner --version 1.2.0", None),
         ] {
-            let script = script::parse_script(Sources::default().add("up.sh", line), line.as_bytes());
+            let script = script::parse_script(Sources::default().add("up.sh", line), line);
             let found = script.commands.iter().find_map(|command| of_command(&STRIMZI, command));
             assert_eq!(found.as_ref().map(Text::as_str), release, "{line}");
         }

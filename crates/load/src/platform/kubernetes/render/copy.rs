@@ -76,5 +76,5 @@ fn height(name: &str) -> usize {
 /// The file as it is on the disk.
 pub(super) fn bytes(sources: &Sources, file: FileId) -> Vec<u8> {
     let file = sources.file(file);
-    file.content().on_disk(file.bytes().to_owned())
+    file.content().to_disk()
 }

@@ -59,7 +59,7 @@ pub(super) fn with_holes(first: &str, second: &str) -> Option<String> {
 
 /// The places of all keys and scalars, in their order.
 fn scalars(document: &str) -> Vec<Span> {
-    let tree = yaml::parse(FileId(0), &Content::Text(document.into()), false);
+    let tree = yaml::parse(FileId(0), &Content::utf8(document), false);
     let scalars = yaml_fields::nodes(&tree).filter(|node| matches!(tree.kind(*node), Kind::Scalar(_)));
     let mut spans: Vec<Span> = scalars.map(|node| tree.span(node)).collect();
     spans.order();

@@ -306,7 +306,7 @@ impl Line<'_> {
 
 /// All of a file as one text.
 pub(super) fn whole(sources: &Sources, file: FileId) -> Text {
-    let text = std::str::from_utf8(sources.file(file).bytes()).unwrap_or("");
+    let text = sources.file(file).as_str();
     Text::literal(text, Span::new(file, 0..text.len()), Encoding::default())
 }
 

@@ -328,6 +328,6 @@ pub(super) fn embedded(outer: &Text) -> Vec<Value> {
             _ => Value::Missing,
         }
     }
-    let tree = yaml::parse(outer.file(), &Content::Text(outer.as_str().into()), false);
+    let tree = yaml::parse(outer.file(), &Content::utf8(outer.as_str()), false);
     Value::documents(&tree).into_iter().map(|document| moved(document, outer)).collect()
 }

@@ -6,9 +6,9 @@ use std::sync::LazyLock;
 use super::vocabulary;
 use super::words::{self, Pattern, runs};
 use crate::base::diagnostic::mask::harmless::is_ordinary;
-use crate::base::diagnostic::mask::lines::text_of;
 use crate::base::diagnostic::mask::{is_configuration, merge, of_file, secrets, touching, unknown};
 use reading::hash::HashSet;
+use reading::source::FileEncoding;
 use reading::source::{File, FileId, Sources, path};
 
 /// Shorter words and numbers are in any message.
@@ -97,30 +97,30 @@ impl FileWords {
     }
 
     fn read(&mut self, file: &File, doubts_values: bool) {
-        if !file.is_utf8() && !is_configuration(file) {
+        if file.encoding() == FileEncoding::Latin1 && !is_configuration(file) {
             return;
         }
-        let text = text_of(file);
+        let text = file.as_str();
         let known = of_file(file);
         let mut doubted = unknown(file);
 
-        for list in PATHS.find(&text) {
+        for list in PATHS.find(text) {
             doubted.retain(|word| !list.range().contains(&word.start));
         }
-        self.add_secrets_in(&text, &known);
+        self.add_secrets_in(text, &known);
         if doubts_values && is_configuration(file) {
-            let values = doubted.iter().filter(|word| is_value(&text, word.start)).cloned();
-            self.add_secrets_in(&text, &Vec::from_iter(values));
+            let values = doubted.iter().filter(|word| is_value(text, word.start)).cloned();
+            self.add_secrets_in(text, &Vec::from_iter(values));
         }
 
-        self.add_names_outside(&text, &merge([known, doubted].concat()));
+        self.add_names_outside(text, &merge([known, doubted].concat()));
     }
 
     /// The code of a template is no secret, also under the `data` of a Secret. Its strings may be.
     fn read_template(&mut self, file: &File) {
-        let text = text_of(file);
+        let text = file.as_str();
         let mut plain = String::with_capacity(text.len());
-        for action in ACTION.find(&text) {
+        for action in ACTION.find(text) {
             plain.push_str(text.get(plain.len()..action.start()).unwrap_or(""));
             plain.push_str(&self.read_action(action.as_str()));
         }
@@ -128,7 +128,7 @@ impl FileWords {
 
         let known = secrets(&plain);
         self.add_secrets_in(&plain, &known);
-        self.add_names_outside(&text, &merge([known, unknown(file)].concat()));
+        self.add_names_outside(text, &merge([known, unknown(file)].concat()));
     }
 
     /// Takes the names and the messages of `action`. Returns its other strings in their places, and blanks for the rest.

@@ -1,0 +1,109 @@
+//! kraftlint's own files are read in any encoding, and fixes, plans and masks work in all of them.
+
+use std::fs;
+
+use libtest_mimic::Trial;
+
+use crate::harness::support::{Complaints, run, scratch, trial};
+
+const COMPOSE: &str =
+    include_str!("../../rules/KL952-data-directory-changed/project-option/before/compose.yml");
+
+/// A node with a secret and a misspelt key.
+const SERVER: &str = "# für den Test\nprocess.roles=controller\nnode.id=1\ncontroller.quorum.voters=1@elm1:9093\n\
+    listeners=CONTROLLER://:9093\ncontroller.listener.names=CONTROLLER\nlog.dirs=/var/lib/kafka\n\
+    ssl.key.password=größe-4711\nnum.partitons=3\n";
+
+type Save = fn(&str) -> Vec<u8>;
+
+const ENCODINGS: [Save; 3] = [latin1, with_mark, utf16_with_mark];
+
+pub(super) fn trials() -> Vec<Trial> {
+    vec![
+        trial("other encodings::settings and baselines are read", settings_and_baselines),
+        trial("other encodings::accepted deletions are read and extended", deletions),
+        trial("other encodings::a fix keeps all other bytes", fixes),
+        trial("other encodings::a plan sees a new encoding", plans),
+        trial("other encodings::secrets stay masked", secrets),
+    ]
+}
+
+fn latin1(text: &str) -> Vec<u8> {
+    text.chars().map(|c| u8::try_from(c).unwrap()).collect()
+}
+
+fn with_mark(text: &str) -> Vec<u8> {
+    format!("\u{feff}{text}").into_bytes()
+}
+
+fn utf16(text: &str) -> Vec<u8> {
+    text.encode_utf16().flat_map(u16::to_le_bytes).collect()
+}
+
+fn utf16_with_mark(text: &str) -> Vec<u8> {
+    utf16(&format!("\u{feff}{text}"))
+}
+
+fn settings_and_baselines(c: &mut Complaints) {
+    let folder = scratch::new_folder();
+    run::write(folder.path(), "server.properties", SERVER.replace("node.id=1", "node.id=2"));
+    c.equal("exit code without a baseline", &1, &run::run(folder.path(), &["check"]).code);
+    run::run(folder.path(), &["baseline", "create"]);
+    let baseline = fs::read_to_string(folder.path().join("kraftlint-baseline.json")).unwrap();
+
+    for save in ENCODINGS {
+        run::write(folder.path(), "kraftlint.toml", save("# für alle\nbaseline = 'known.json'\n"));
+        run::write(folder.path(), "known.json", save(&baseline));
+        let ran = run::run(folder.path(), &["check"]);
+        c.check(ran.code == 0, || ran.out + &ran.err);
+    }
+}
+
+fn deletions(c: &mut Complaints) {
+    for save in ENCODINGS {
+        let folder = scratch::new_folder();
+        run::write(folder.path(), "before/old/compose.yml", COMPOSE);
+        run::write(folder.path(), "before/main/compose.yml", COMPOSE);
+        run::write(folder.path(), "after/main/compose.yml", COMPOSE);
+        run::write(folder.path(), "after/.kraftlint-deletions", save("# für später\n"));
+        let after = folder.path().join("after");
+        c.has(&run::run(&after, &["--before", "../before"]).out, &["KL970"]);
+
+        run::run(&after, &["--before", "../before", "--add-ignore=unused"]);
+        let list = fs::read(after.join(".kraftlint-deletions")).unwrap();
+        c.check(list.starts_with(&save("# für später\nKL970 ")), || format!("{list:?}"));
+        let ran = run::run(&after, &["--before", "../before"]);
+        c.check(ran.code == 0, || ran.out + &ran.err);
+    }
+}
+
+fn fixes(c: &mut Complaints) {
+    let folder = scratch::new_folder();
+    run::write(folder.path(), "server.properties", latin1(SERVER));
+    run::run(folder.path(), &["--fix", "--unsafe-fixes"]);
+    let fixed = fs::read(folder.path().join("server.properties")).unwrap();
+    c.equal("bytes", &latin1(&SERVER.replace("partitons", "partitions")), &fixed);
+}
+
+fn plans(c: &mut Complaints) {
+    let folder = scratch::new_folder();
+    let compose =
+        COMPOSE.replacen("    volumes:\n", "    volumes:\n      - ./users.txt:/etc/kafka/users.txt\n", 1);
+    for (side, users) in [("before", "jürgen\n".into()), ("after", latin1("jürgen\n"))] {
+        run::write(folder.path(), format!("{side}/compose.yml"), &compose);
+        run::write(folder.path(), format!("{side}/users.txt"), users);
+    }
+    c.has(&run::run(&folder.path().join("after"), &["changes", "--before", "../before"]).out, &["users.txt"]);
+}
+
+fn secrets(c: &mut Complaints) {
+    let folder = scratch::new_folder();
+    let server = format!("ssl.keystore.password=größe-4711\n{SERVER}");
+    for save in ENCODINGS.into_iter().chain([utf16 as Save]) {
+        run::write(folder.path(), "server.properties", save(&server));
+        for (format, _) in run::FORMATS {
+            let out = run::run(folder.path(), &["--hints", "--format", format]).out;
+            c.check(!out.replace(['\0', '\u{fffd}'], "").contains("e-4711"), || out);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+# für alle Knoten
+- name: Streams
+  hosts: kafka
+  roles:
+    - kafka
