@@ -7,6 +7,7 @@ use engine::diagnostic::Severity;
 use engine::report::Report;
 use libtest_mimic::Trial;
 use reading::by_name;
+use reading::source::without_mark;
 use reading::words::contains_any;
 
 use crate::harness::support::Complaints;
@@ -21,9 +22,9 @@ type Save = fn(&str, &str) -> Vec<u8>;
 
 const ENCODINGS: [(&str, Save); 4] = [
     ("Latin-1", latin1),
-    ("UTF-8 with a mark", |_, text| format!("\u{feff}{text}").into_bytes()),
-    ("UTF-16 with a mark", |_, text| utf16(&format!("\u{feff}{text}"))),
-    ("UTF-16 without a mark", |_, text| utf16(text)),
+    ("UTF-8 with a mark", |_, text| with_mark(text).into_bytes()),
+    ("UTF-16 with a mark", |_, text| utf16(&with_mark(text))),
+    ("UTF-16 without a mark", |_, text| utf16(without_mark(text))),
 ];
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
@@ -89,6 +90,10 @@ fn latin1(name: &str, text: &str) -> Vec<u8> {
         _ => b"# f\xfcr\n",
     };
     [text.as_bytes(), comment].concat()
+}
+
+fn with_mark(text: &str) -> String {
+    format!("\u{feff}{}", without_mark(text))
 }
 
 fn utf16(text: &str) -> Vec<u8> {

@@ -87,8 +87,7 @@ fn fixes(c: &mut Complaints) {
 
 fn plans(c: &mut Complaints) {
     let folder = scratch::new_folder();
-    let compose =
-        COMPOSE.replacen("    volumes:\n", "    volumes:\n      - ./users.txt:/etc/kafka/users.txt\n", 1);
+    let compose = COMPOSE.replacen("volumes: [", "volumes: ['./users.txt:/etc/kafka/users.txt', ", 1);
     for (side, users) in [("before", "jürgen\n".into()), ("after", latin1("jürgen\n"))] {
         run::write(folder.path(), format!("{side}/compose.yml"), &compose);
         run::write(folder.path(), format!("{side}/users.txt"), users);

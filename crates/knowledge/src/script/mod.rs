@@ -467,9 +467,10 @@ pub fn comment_lines(file: FileId, source: &str) -> Vec<Span> {
     lines.filter(|l| l.as_str().starts_with(['#', ';'])).map(Slice::span).collect()
 }
 
-/// The whole `source` of a script, with its place.
+/// The `source` of a script after its byte order mark, with its place.
 pub fn text_of(file: FileId, source: &str) -> Text {
-    Text::literal(source, Span::new(file, 0..source.len()), SHELL)
+    let body = reading::source::without_mark(source);
+    Text::literal(body, Span::new(file, source.len() - body.len()..source.len()), SHELL)
 }
 
 const SHELL: Encoding = Encoding { base: Base::Shell, dollar: false, properties: None };

@@ -5,7 +5,6 @@
 use super::unit;
 use reading::hash::HashSet;
 use reading::source::path;
-use reading::source::without_mark;
 use reading::text::{Slice, Text};
 
 /// The keys whose whole value is that of an option.
@@ -62,7 +61,7 @@ pub(super) fn command(name: &str, file: Slice<'_>) -> Option<Vec<Text>> {
 /// The settings in the section `[Container]`. What systemd fills in is unknown.
 fn container(file: Slice<'_>) -> Vec<(String, Text)> {
     let name = |line: &Slice<'_>| {
-        let name = without_mark(line.as_str()).trim().strip_prefix('[')?.strip_suffix(']')?;
+        let name = line.as_str().trim().strip_prefix('[')?.strip_suffix(']')?;
         Some((name == "Container", line.bounds()))
     };
     let heads: Vec<_> = file.split(b'\n').filter_map(|line| name(&line)).collect();

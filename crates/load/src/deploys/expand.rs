@@ -67,13 +67,13 @@ fn script_text(cx: &Context<'_>, file: FileId, parsed: &Script, arguments: Optio
         text.push_decoded("\n", start);
     }
 
-    let mut done = 0;
+    let (mut done, mark) = (0, own.place().range().start);
     for (command, library) in libraries {
-        text.push(own.slice().range(done..command.range().start));
+        text.push(own.slice().range(done..command.range().start.saturating_sub(mark)));
         text.push_decoded("{\n", command);
         text.push(text_of(cx.reader, library).slice());
         text.push_decoded("\n}", command);
-        done = command.range().end;
+        done = command.range().end.saturating_sub(mark);
     }
     text.push(own.slice().range(done..own.as_str().len()));
     Some(text)

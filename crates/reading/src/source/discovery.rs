@@ -70,7 +70,7 @@ pub fn is_user_data(path: &str) -> bool {
 
 /// The same by its first line.
 pub fn is_cloud_config(text: &[u8]) -> bool {
-    text.starts_with(b"#cloud-config")
+    text.strip_prefix(super::BYTE_ORDER_MARK.as_bytes()).unwrap_or(text).starts_with(b"#cloud-config")
 }
 
 /// Only few files have such a name, so the other texts of a repository remain unread.

@@ -99,6 +99,10 @@ impl<'s> Secrets<'s> {
         let (mut outside, mut users) = (Vec::new(), Vec::new());
         for span in places {
             let file = self.sources.file(span.file);
+            // Nothing is read from such a file, and each of its letters would count as a secret.
+            if file.content().is_full_of_nuls() {
+                continue;
+            }
             let range = span.range();
             let (first, last) = (file.line_of(span.start), file.line_of(span.start) + 1);
             let line = |n: usize| file.lines().get(n).map_or(file.bytes().len(), |s| *s as usize);

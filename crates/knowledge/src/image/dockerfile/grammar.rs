@@ -1,6 +1,5 @@
 //! Splits a Dockerfile into instructions.
 
-use reading::source::without_mark;
 use reading::text::{Slice, Text};
 
 /// An instruction with its lines joined.
@@ -51,7 +50,7 @@ impl Instruction {
 
 /// The sign that continues a line. A directive at the very top may choose another one than the backslash.
 pub(super) fn escape_sign(text: &str) -> char {
-    let mut directives = without_mark(text).lines().map_while(|line| {
+    let mut directives = text.lines().map_while(|line| {
         let (name, value) = line.trim_start().strip_prefix('#')?.split_once('=')?;
         let name = ["syntax", "escape", "check"]
             .into_iter()
@@ -64,7 +63,7 @@ pub(super) fn escape_sign(text: &str) -> char {
 pub(super) fn instructions(text: Slice<'_>, escape: char) -> Vec<Instruction> {
     let all = text.as_str();
     let mut found = Vec::new();
-    let mut at = all.len() - without_mark(all).len();
+    let mut at = 0;
     // The next line, without its line end.
     let line = |at: &mut usize| {
         let rest = all.get(*at..).filter(|r| !r.is_empty())?;

@@ -4,7 +4,6 @@ use crate::platform::ansible::words;
 use crate::shared::prelude::*;
 use knowledge::spelling;
 use model::slip::{Mistake, NameKind, Slip};
-use reading::source::BYTE_ORDER_MARK;
 
 /// How many unknown groups are compared with all known ones.
 const MOST_UNKNOWN: usize = 16;
@@ -88,9 +87,6 @@ impl<'t> Lines<'t> {
 
     fn host(&mut self, name: Slice<'t>, variables: &[Slice<'t>]) -> Result<(), Slip> {
         let pattern = name.as_str();
-        if pattern.strip_prefix(BYTE_ORDER_MARK).is_some_and(|rest| rest.starts_with('[')) {
-            return refuse(name, "it starts with a byte order mark; save it as UTF-8 without one");
-        }
         if pattern.ends_with(':') && !pattern.ends_with("::") {
             return refuse(name, "the name of a host cannot end with a colon");
         }
