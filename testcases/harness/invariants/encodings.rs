@@ -5,17 +5,30 @@
 
 use engine::diagnostic::Severity;
 use engine::report::Report;
+use engine::settings::{Selection, Settings};
 use libtest_mimic::Trial;
 use reading::by_name;
 use reading::source::without_mark;
 use reading::words::contains_any;
 
 use crate::harness::support::Complaints;
-use crate::harness::support::invariant::{changed, invariant, numbers};
+use crate::harness::support::exceptions::{Exception, invariant_except};
+use crate::harness::support::invariant::{changed, numbers};
 use crate::harness::support::subject::Subject;
 
 /// How many files of a case are also tried alone.
 const MOST_ALONE: usize = 4;
+
+const EXCEPTIONS: &[Exception] = &[
+    ("KL101-duplicate-node-id/image-named-by-include", OWN_IMAGE),
+    ("KL101-duplicate-node-id/own-image-from-local-archive", OWN_IMAGE),
+    (
+        "KL101-duplicate-node-id/id-in-sourced-file",
+        "a sourced file with NUL bytes only makes its variables unknown",
+    ),
+];
+
+const OWN_IMAGE: &str = "a compose file in Latin-1 that never mentions Kafka counts as unrelated";
 
 /// The bytes of a file with this name and text.
 type Save = fn(&str, &str) -> Vec<u8>;
@@ -28,11 +41,8 @@ const ENCODINGS: [(&str, Save); 4] = [
 ];
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
-    invariant(
-        "encodings",
-        fails_or_names_cause,
-        subjects.iter().filter(|subject| subject.name.contains("KL")),
-    )
+    let of_rules = subjects.iter().filter(|subject| subject.name.contains("KL"));
+    invariant_except("encodings", fails_or_names_cause, of_rules, EXCEPTIONS)
 }
 
 fn fails_or_names_cause(subject: &Subject, complaints: &mut Complaints) {
@@ -46,10 +56,15 @@ fn fails_or_names_cause(subject: &Subject, complaints: &mut Complaints) {
                 let text = str::from_utf8(bytes).ok().filter(|_| only.is_none_or(|only| only == name));
                 vec![(name.to_owned(), text.map_or_else(|| bytes.to_vec(), |text| save(name, text)))]
             });
-            let report = subject.lint_files(&files);
-            complaints.check(has_error(&report) || names_encoding(&report), || {
-                format!("passes with {} in {encoding}", only.unwrap_or("all files"))
-            });
+            // A case may select its own rule only, which hides the findings about encodings.
+            let with_all_rules = || {
+                let settings = Settings { selection: Selection::default(), ..subject.settings.clone() };
+                engine::lint(&files, &subject.roots, &settings).0
+            };
+            complaints
+                .check(has_error(&subject.lint_files(&files)) || names_encoding(&with_all_rules()), || {
+                    format!("passes with {} in {encoding}", only.unwrap_or("all files"))
+                });
         }
     }
 }

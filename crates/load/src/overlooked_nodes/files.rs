@@ -10,6 +10,7 @@ use crate::shared::reader::has_any;
 use crate::shared::{signs, standalone};
 use crate::unread;
 use knowledge::image::samples::is_sample;
+use knowledge::kafka::mention::has_telltale_word;
 use reading::compose::Problem;
 use reading::properties;
 use reading::source::role_of;
@@ -36,7 +37,7 @@ pub(super) fn open_rest(reader: &mut Reader<'_>) {
     // No search finds a word in these files. KL001 names those that are among the sources.
     for name in reader.full_of_nuls.take() {
         if let Ok(content) = reader.content(&name)
-            && knowledge::kafka::mention::has_telltale_word(content.as_str())
+            && (by_name::is_env_file(&name) || has_telltale_word(content.as_str()))
             && !files.is_ignored(&name)
         {
             reader.sources.share(&name, content);

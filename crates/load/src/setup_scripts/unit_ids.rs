@@ -56,7 +56,9 @@ fn look_up(reader: &mut Reader<'_>, model: &Model, node: &Node, id: &ClusterId) 
 
     for written in Vec::from_iter(unit.values("EnvironmentFile")).into_iter().rev() {
         let file = find_file(reader, written.as_str(), &node.folder, path::parent(&unit_name))?;
-        let lines = script::unit_lines(reader.text(&file)?.slice());
+        let text = reader.text(&file)?;
+        let mark = reader.sources.file(text.file()).content().mark_len();
+        let lines = script::unit_lines(text.slice().range(mark..text.as_str().len()));
         if let Some((_, value)) = lines.iter().rfind(|(key, _)| *key == name) {
             reader.log.note(&file, true, "the variables of a systemd unit");
             reader

@@ -162,12 +162,13 @@ impl<'a> Reader<'a> {
         Rc::clone(self.trees.borrow_mut().entry(file).or_insert_with(parse))
     }
 
-    /// The text of a file, with blanks in place of its comments and of the messages that its scripts print.
+    /// The text of a file, with blanks in place of a byte order mark, of its comments and of the messages that its scripts print.
     pub(crate) fn code(&self, file: FileId) -> Text {
         let source = self.sources.file(file);
         let blank = || {
             let place = Span::new(file, 0..source.bytes().len());
-            let text = comments::blank(source.name(), source.as_str());
+            let text = source.content().with_blank_mark();
+            let text = comments::blank(source.name(), &text);
             let scripts =
                 if has_any(text.as_bytes(), &code::PROSE) { self.scripts_in(file) } else { Vec::new() };
             Text::literal(code::without_prose(&text, file, &scripts), place, Encoding::default())

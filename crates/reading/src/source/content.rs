@@ -73,6 +73,14 @@ impl Content {
         without_mark(&self.text)
     }
 
+    /// The text with spaces in place of a byte order mark, so that all offsets stay the same.
+    pub fn with_blank_mark(&self) -> Cow<'_, str> {
+        match self.mark_len() {
+            0 => self.as_str().into(),
+            length => (" ".repeat(length) + self.body()).into(),
+        }
+    }
+
     /// The length of the byte order mark in the text; 0 if there is none.
     pub fn mark_len(&self) -> usize {
         self.text.len() - self.body().len()

@@ -70,7 +70,11 @@ pub fn is_user_data(path: &str) -> bool {
 
 /// The same by its first line.
 pub fn is_cloud_config(text: &[u8]) -> bool {
-    text.strip_prefix(super::BYTE_ORDER_MARK.as_bytes()).unwrap_or(text).starts_with(b"#cloud-config")
+    after_mark(text).starts_with(b"#cloud-config")
+}
+
+fn after_mark(text: &[u8]) -> &[u8] {
+    text.strip_prefix(super::BYTE_ORDER_MARK.as_bytes()).unwrap_or(text)
 }
 
 /// Only few files have such a name, so the other texts of a repository remain unread.
@@ -103,7 +107,7 @@ pub(super) fn candidate(path: &str, named: bool) -> Option<Candidate> {
 /// it is read as the most common kind.
 pub fn role_of_named(path: &str, text: &[u8]) -> Role {
     match role_of(path) {
-        Some(_) if is_user_data(path) && text.starts_with(b"#!") => Role::Script,
+        Some(_) if is_user_data(path) && after_mark(text).starts_with(b"#!") => Role::Script,
         Some(Role::Lookalike) | None if is_cloud_config(text) => Role::Yaml,
         Some(Role::Lookalike) | None => {
             inner_role(path).or_else(|| role_of_text(text)).unwrap_or(Role::Properties)
@@ -125,8 +129,7 @@ fn inner_role(path: &str) -> Option<Role> {
 
 /// What a text is, by its first line that says something; `None` if that could be anything.
 pub fn role_of_text(text: &[u8]) -> Option<Role> {
-    let text = String::from_utf8_lossy(text);
-    let text = super::without_mark(&text);
+    let text = String::from_utf8_lossy(after_mark(text));
     if text.starts_with("#!") {
         return Some(Role::Script);
     }

@@ -83,8 +83,7 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
         return Vec::new();
     }
 
-    // Spaces in place of a byte order mark keep the offsets.
-    let text = &without_comment_lines(&(" ".repeat(source.content().mark_len()) + source.content().body()));
+    let text = &without_comment_lines(&source.content().with_blank_mark());
     let finding = |mistake: jaas_section::Mistake| {
         let message = format!("in the JAAS section {}, {}", mistake.section, mistake.what);
         Finding::new(Code::KL860, Span::new(file, mistake.at), message)

@@ -24,7 +24,8 @@ pub(in super::super) fn of_inventory(reader: &mut Reader<'_>, found: &Found) -> 
         // Ansible takes the mark and the group behind it for the name of a host.
         if source.content().mark_len() > 0 && source.content().body().starts_with('[') {
             let mistake = Mistake::Ini("it starts with a byte order mark; save it as UTF-8 without one");
-            return vec![Slip { span: Span::new(file, 0..source.content().mark_len()), mistake }];
+            let end = source.as_str().find(char::is_whitespace).unwrap_or(source.bytes().len());
+            return vec![Slip { span: Span::new(file, 0..end), mistake }];
         }
         return ini::find(&script::text_of(file, source.as_str()));
     }
