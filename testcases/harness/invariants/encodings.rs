@@ -12,23 +12,11 @@ use reading::source::without_mark;
 use reading::words::contains_any;
 
 use crate::harness::support::Complaints;
-use crate::harness::support::exceptions::{Exception, invariant_except};
-use crate::harness::support::invariant::{changed, numbers};
+use crate::harness::support::invariant::{changed, invariant, numbers};
 use crate::harness::support::subject::Subject;
 
 /// How many files of a case are also tried alone.
 const MOST_ALONE: usize = 4;
-
-const EXCEPTIONS: &[Exception] = &[
-    ("KL101-duplicate-node-id/image-named-by-include", OWN_IMAGE),
-    ("KL101-duplicate-node-id/own-image-from-local-archive", OWN_IMAGE),
-    (
-        "KL101-duplicate-node-id/id-in-sourced-file",
-        "a sourced file with NUL bytes only makes its variables unknown",
-    ),
-];
-
-const OWN_IMAGE: &str = "a compose file in Latin-1 that never mentions Kafka counts as unrelated";
 
 /// The bytes of a file with this name and text.
 type Save = fn(&str, &str) -> Vec<u8>;
@@ -42,7 +30,7 @@ const ENCODINGS: [(&str, Save); 4] = [
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     let of_rules = subjects.iter().filter(|subject| subject.name.contains("KL"));
-    invariant_except("encodings", fails_or_names_cause, of_rules, EXCEPTIONS)
+    invariant("encodings", fails_or_names_cause, of_rules)
 }
 
 fn fails_or_names_cause(subject: &Subject, complaints: &mut Complaints) {

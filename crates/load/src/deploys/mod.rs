@@ -53,7 +53,7 @@ pub(crate) fn add(
 
     let (budget, mut found) = (Budget::default(), services::deleting_topics(&reader.sources, model));
     let search = budget.part(|| {
-        let loader = Loader::new(reader.files, &reader.sources);
+        let loader = Loader::new(reader.files, &reader.sources, &reader.full_of_nuls);
         let nodes = NodeIndex::new(&reader.sources, model, on_hosts, &budget);
         let in_blocks = CallsInBlocks::new(reader);
         of_routines(&Context { reader, model, catalog: &catalog, nodes, in_blocks, loader, budget: &budget })

@@ -21,6 +21,7 @@ pub(crate) mod env_writers;
 pub(crate) mod examples;
 pub(crate) mod firewall;
 pub(crate) mod framework;
+pub(crate) mod full_of_nuls;
 pub(crate) mod identity;
 pub(crate) mod known_starts;
 pub(crate) mod likeness;

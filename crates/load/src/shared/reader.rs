@@ -8,6 +8,7 @@ use super::assumed::Assumed;
 use super::code;
 use super::compose_calls::RoutineCalls;
 use super::delivery::Delivery;
+use super::full_of_nuls::FullOfNuls;
 use super::log::Log;
 use super::names::Names;
 use super::rendered::Rendered;
@@ -63,8 +64,7 @@ pub(crate) struct Reader<'a> {
     pub(crate) deliveries: HashMap<String, Vec<Delivery>>,
     /// The source files that were searched; `None` for those without any sign.
     pub(super) searched: RefCell<HashMap<String, Option<Searched>>>,
-    /// The files that were looked at, and are probably UTF-16 without a byte order mark.
-    pub(crate) full_of_nuls: RefCell<std::collections::BTreeSet<String>>,
+    pub(crate) full_of_nuls: FullOfNuls,
 }
 
 /// A source file that may matter.
@@ -98,7 +98,7 @@ impl<'a> Reader<'a> {
             rendered: Rendered::default(),
             deliveries: HashMap::default(),
             searched: RefCell::default(),
-            full_of_nuls: RefCell::default(),
+            full_of_nuls: FullOfNuls::default(),
         }
     }
 
@@ -142,11 +142,7 @@ impl<'a> Reader<'a> {
         match (self.sources.find(name), self.searched.borrow().get(name)) {
             (Some(file), _) => Ok(self.sources.file(file).content().clone()),
             (None, Some(Some(found))) => Ok(found.content.clone()),
-            _ => self.files.content(name).inspect(|content| {
-                if content.is_full_of_nuls() {
-                    self.full_of_nuls.borrow_mut().insert(name.to_owned());
-                }
-            }),
+            _ => self.files.content(name).inspect(|content| self.full_of_nuls.note(name, content)),
         }
     }
 

@@ -31,7 +31,8 @@ pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
     if started.is_empty() {
         return;
     }
-    let (routes, files) = (Routes::new(&reader.calls), SourcedFiles::new(reader.files, &reader.sources));
+    let (routes, files) =
+        (Routes::new(&reader.calls), SourcedFiles::new(reader.files, &reader.sources, &reader.full_of_nuls));
 
     for at in started {
         let Some(deployment) = model.deployments.get(at) else { continue };

@@ -1,15 +1,13 @@
 //! A parsed YAML file as Compose sees it, with what `!reset` and `!override` do to it.
 
 use crate::hash::HashSet;
-use crate::source::{Content, FileEncoding, FileId, Span};
+use crate::source::{Content, FileId, Span};
 use crate::yaml::{self, Kind, NodeId, Tree};
 
 /// A parsed YAML file, with facts that a quick scan of its bytes gives.
 #[derive(Debug)]
 pub(super) struct Parsed {
     pub(super) tree: Tree,
-    /// The file, which the tree lacks if Compose rejects its encoding.
-    pub(super) content: Content,
     /// It contains `!reset` or `!override`.
     pub(super) has_tags: bool,
     /// Nodes below an `!override`, where tags have no effect (`loader/reset.go`, `resolveReset`).
@@ -34,10 +32,7 @@ pub(super) struct Parsed {
 
 impl Parsed {
     pub(super) fn new(file: FileId, source: &Content, with_comments: bool) -> Parsed {
-        let mut tree = match source.encoding() {
-            FileEncoding::Latin1 if !source.is_full_of_nuls() => yaml::not_utf8(file, source),
-            _ => yaml::parse(file, source, with_comments),
-        };
+        let mut tree = yaml::parse(file, source, with_comments);
         // Most files have none of these characters.
         let (mark, brace, has_dollar) = (tree.has(b'!'), tree.has(b'{'), tree.has(b'$'));
         let has_tags = mark && ["!reset", "!override"].iter().any(|tag| tree.source().contains(tag));
@@ -46,7 +41,6 @@ impl Parsed {
         let text = tree.source();
         let bytes = text.as_bytes();
         Parsed {
-            content: source.clone(),
             removed,
             below_override,
             has_tags,

@@ -85,7 +85,7 @@ pub(super) fn recognise(name: &str, parsed: &Parsed) -> Result<(), String> {
     let broken = !tree.problems().is_empty();
     // If nothing in it can be parsed, its lines decide.
     let looks = || {
-        let lines = parsed.content.body().lines();
+        let lines = crate::source::without_mark(tree.source()).lines();
         lines.clone().any(|l| l.trim_end() == "services:")
             && lines.map(str::trim_start).any(|l| l.starts_with("image:") || l.starts_with("build:"))
     };

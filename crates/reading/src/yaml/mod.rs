@@ -32,7 +32,6 @@ use crate::text::Text;
 
 pub use check::is_refused_tab;
 pub use merge::Entry;
-pub(crate) use parse::not_utf8;
 pub use parse::{count_events, parse};
 pub use resolve::{Plain, plain};
 

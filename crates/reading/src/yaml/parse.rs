@@ -27,7 +27,7 @@ pub fn parse(file: FileId, source: &Content, with_comments: bool) -> Tree {
         return refused(file, 0..0, "it contains NUL bytes; probably UTF-16 without a byte order mark");
     }
     if source.is_binary() {
-        return not_utf8(file, source);
+        return refused(file, source.first_invalid().unwrap_or_default(), "this is not UTF-8 text");
     }
 
     let text = match source.encoding() {
@@ -42,11 +42,6 @@ pub fn parse(file: FileId, source: &Content, with_comments: bool) -> Tree {
     tree.problems = problems;
     tree.comments.order();
     tree
-}
-
-/// What a parser that rejects Latin-1 makes of `source`: no documents, and one problem.
-pub(crate) fn not_utf8(file: FileId, source: &Content) -> Tree {
-    refused(file, source.first_invalid().unwrap_or_default(), "this is not UTF-8 text")
 }
 
 fn refused(file: FileId, place: Range<usize>, message: &str) -> Tree {

@@ -27,7 +27,8 @@ pub(crate) fn list_calls(
     candidates: &[(Candidate, FileId)],
 ) -> Vec<compose::Command> {
     let (mut all, mut commands) = (Vec::new(), Vec::new());
-    let (loader, budget) = (Loader::new(reader.files, &reader.sources), Budget::default());
+    let (loader, budget) =
+        (Loader::new(reader.files, &reader.sources, &reader.full_of_nuls), Budget::default());
     let follows_callers = reader.options.is_compared || has_defaults_of_make(reader, candidates);
     let mut left_out = None;
     for (candidate, file) in candidates {

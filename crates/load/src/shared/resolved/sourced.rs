@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use super::exports::{Load, LoadKind};
 use super::folder::{Folder, is_on_host};
+use crate::shared::full_of_nuls::FullOfNuls;
 use knowledge::script::makefile::{self, Assignment, Line};
 use knowledge::script::{self, Command};
 use reading::by_name;
@@ -99,13 +100,24 @@ type Found = Option<Rc<SourcedFile>>;
 pub(crate) struct SourcedFiles<'f> {
     files: &'f dyn Files,
     sources: &'f Sources,
+    full_of_nuls: &'f FullOfNuls,
     by_place: RefCell<HashMap<(Span, Option<String>), Found>>,
     by_path: RefCell<HashMap<(String, Reading), Found>>,
 }
 
 impl<'f> SourcedFiles<'f> {
-    pub(crate) fn new(files: &'f dyn Files, sources: &'f Sources) -> SourcedFiles<'f> {
-        SourcedFiles { files, sources, by_place: RefCell::default(), by_path: RefCell::default() }
+    pub(crate) fn new(
+        files: &'f dyn Files,
+        sources: &'f Sources,
+        full_of_nuls: &'f FullOfNuls,
+    ) -> SourcedFiles<'f> {
+        SourcedFiles {
+            files,
+            sources,
+            full_of_nuls,
+            by_place: RefCell::default(),
+            by_path: RefCell::default(),
+        }
     }
 
     /// The file of a load, if that is in the repository.
@@ -123,6 +135,7 @@ impl<'f> SourcedFiles<'f> {
         load.possible_paths(self.sources).into_iter().find_map(|path| {
             let parse = || {
                 let content = self.files.content(&path).ok()?;
+                self.full_of_nuls.note(&path, &content);
                 Some(Rc::new(SourcedFile::parse(path.clone(), content.as_str(), reading)))
             };
             self.by_path.borrow_mut().entry((path.clone(), reading)).or_insert_with(parse).clone()

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use super::exports::{Export, Exports, Load, LoadKind};
 use super::sourced::{SourcedFile, SourcedFiles, SourcedVariable};
+use crate::shared::full_of_nuls::FullOfNuls;
 use crate::shared::references::is_in_name;
 use knowledge::kafka::catalog::{self, Scope};
 use reading::by_name;
@@ -76,11 +77,14 @@ pub(crate) struct Loader<'l> {
 }
 
 impl<'l> Loader<'l> {
-    pub(crate) fn new(files: &'l dyn Files, sources: &'l Sources) -> Loader<'l> {
-        let files = SourcedFiles::new(files, sources);
+    pub(crate) fn new(
+        files: &'l dyn Files,
+        sources: &'l Sources,
+        full_of_nuls: &'l FullOfNuls,
+    ) -> Loader<'l> {
         Loader {
             sources,
-            files,
+            files: SourcedFiles::new(files, sources, full_of_nuls),
             words: OnceCell::new(),
             settings: OnceCell::new(),
             lists: RefCell::default(),
