@@ -21,7 +21,9 @@ pub struct Mistake {
 pub fn mistakes(text: &str) -> Vec<Mistake> {
     let mut found = Vec::new();
     for (brace, _) in text.match_indices('{') {
-        let Some(section) = header(text, brace) else { continue };
+        let Some(section) = header(text, brace) else {
+            continue;
+        };
         let mut reader =
             Section { text, start: brace + 1, tokens: Tokens::new(text.get(brace + 1..).unwrap_or("")) };
         let Err((at, what)) = reader.read() else { continue };
@@ -32,11 +34,18 @@ pub fn mistakes(text: &str) -> Vec<Mistake> {
         let line = text.get(..at.start).unwrap_or("").rsplit('\n').next().unwrap_or("");
         let is_open =
             line.contains(['$', '<', '%']) || text.get(at.clone()).is_some_and(super::jaas::is_open);
-        if !is_template && !is_open {
+        if !is_template && !is_open && !is_in_block_comment(text, brace) {
             found.push(Mistake { at, what, section: section.to_owned() });
         }
     }
     found
+}
+
+/// Whether a line before `at` begins a `/* */` comment that ends after it. Elsewhere, `/*` may be part of a path, as in `libs/*`.
+fn is_in_block_comment(text: &str, at: usize) -> bool {
+    let (before, after) = text.split_at_checked(at).unwrap_or_default();
+    let since_last_comment = before.rsplit_once("*/").map_or(before, |(_, rest)| rest);
+    since_last_comment.lines().any(|line| line.trim_start().starts_with("/*")) && after.contains("*/")
 }
 
 /// The login module of a file that is one section without its first line.
@@ -77,7 +86,7 @@ pub fn hash_comment(text: &str) -> Option<Range<usize>> {
 
 /// The name before a brace behind which a login module follows: `KafkaServer {`.
 fn header(text: &str, brace: usize) -> Option<&str> {
-    let after = without_leading_comments(text.get(brace + 1..)?)?;
+    let after = without_leading_comments(text.get(brace + 1..)?);
     let module = after.split(|c: char| c.is_whitespace() || matches!(c, ';' | '{')).next()?;
     let may_be_module =
         module.contains("Login") || (module.contains(".security.") && class::meant(module).is_some());
@@ -95,15 +104,17 @@ fn header(text: &str, brace: usize) -> Option<&str> {
     (!name.is_empty() && !is_comment).then_some(name)
 }
 
-/// `text` from its first character that is neither white space nor in a comment. `None` if a comment does not end.
-fn without_leading_comments(mut text: &str) -> Option<&str> {
+/// `text` from its first character that is neither white space nor in a comment. A comment that does not end stays.
+fn without_leading_comments(mut text: &str) -> &str {
     loop {
         text = text.trim_start();
-        text = match text.split_at_checked(2) {
-            Some(("/*", comment)) => comment.split_once("*/")?.1,
-            Some(("//", comment)) => comment.split_once('\n')?.1,
-            _ => return Some(text),
+        let comment = match text.split_at_checked(2) {
+            Some(("/*", rest)) => rest.split_once("*/"),
+            Some(("//", rest)) => rest.split_once('\n'),
+            _ => None,
         };
+        let Some((_, after)) = comment else { return text };
+        text = after;
     }
 }
 
@@ -267,6 +278,13 @@ mod tests {
             first("C { corg.apache.kafka.common.security.plain.PlainLoginModule required; };")
                 .contains("does not exist")
         );
+    }
+
+    #[test]
+    fn a_section_in_a_comment_has_no_mistake() {
+        assert_eq!(first("/*\nC { // unused\n a.MyLoginModule required u=v };\n*/"), "");
+        assert_ne!(first("/* a */\nC {\n a.MyLoginModule required u=v };\n/* b */"), "");
+        assert_ne!(first("C {\n /*a.MyLoginModule required;\n b.MyLoginModule required u=v; };"), "");
     }
 
     #[test]

@@ -11,6 +11,7 @@ use std::sync::atomic::Ordering;
 
 use super::discovery::{self, Candidate};
 use super::fs;
+use super::ignore::Ignored;
 use super::names::local;
 use super::native;
 use super::search::Search;
@@ -93,7 +94,7 @@ impl Files for DiskFiles {
         };
         let real = path::child(&native::from_system(&real), rest);
         let rules = self.rules_for(&real, self.ignored_root_of(&real));
-        rules.git_hides(&real) && !self.tracked.has(&real, rules.case())
+        rules.git_hides(&real) == Ignored::ByRepository && !self.tracked.has(&real, rules.case())
     }
 
     fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {

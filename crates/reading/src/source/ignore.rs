@@ -13,8 +13,10 @@ pub(super) struct Folder {
     pub(super) path: String,
     /// From `.ignore`.
     pub(super) own: Vec<Pattern>,
-    /// From `.gitignore`. At the top of a work tree, those of the user's global file and of `info/exclude` come first.
+    /// From `.gitignore`. At the top of a work tree, those of `info/exclude` come first.
     pub(super) git: Vec<Pattern>,
+    /// At the top of a work tree, those of the user's global file.
+    pub(super) global: Vec<Pattern>,
     /// Set at the top of a work tree: how git compares names in it.
     pub(super) work_tree: Option<Case>,
 }
@@ -59,8 +61,11 @@ pub(super) fn patterns(bytes: &[u8]) -> Vec<Pattern> {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Ignored {
     No,
-    /// By one of git's files.
-    UnlessTracked,
+    /// By the user's global file, unless git tracks it. Those patterns were not written for this repository, so they prove nothing
+    /// about it, such as that a folder has the output of a build.
+    ByUser,
+    /// By `.gitignore` or `info/exclude`, unless git tracks it.
+    ByRepository,
     /// By `.ignore`.
     Always,
 }
@@ -109,18 +114,19 @@ impl<'r> Rules<'r> {
         });
         match own_match {
             Some(pattern) if !pattern.is_negative() => Ignored::Always,
-            None if self.git_matches(path, is_dir) => Ignored::UnlessTracked,
-            _ => Ignored::No,
+            Some(_) => Ignored::No,
+            None => self.judge_as_git(path, is_dir),
         }
     }
 
     /// Whether git's patterns hide `file`, or a folder that contains it. The ignored root and the folders above it do not count.
-    pub(super) fn git_hides(&self, file: &str) -> bool {
+    pub(super) fn git_hides(&self, file: &str) -> Ignored {
         let is_named = |path: &str| self.ignored_root.is_some_and(|root| path::is_below(&root.folder, path));
-        path::upwards(file).any(|path| !is_named(path) && self.git_matches(path, path != file))
+        let paths = path::upwards(file).filter(|path| !is_named(path));
+        paths.map(|path| self.judge_as_git(path, path != file)).max().unwrap_or(Ignored::No)
     }
 
-    fn git_matches(&self, path: &str, is_dir: bool) -> bool {
+    fn judge_as_git(&self, path: &str, is_dir: bool) -> Ignored {
         let case = self.case();
         for folder in self.folders.iter().rev() {
             let Some(below) = folder.below(path) else { continue };
@@ -128,15 +134,19 @@ impl<'r> Rules<'r> {
                 glob::fits(pattern, below, is_dir, case)
                     && !self.ignored_root.is_some_and(|root| root.overrules(pattern, &folder.path, case))
             };
-            if let Some(pattern) = folder.git.iter().rfind(applies) {
-                return !pattern.is_negative();
+            for (patterns, ignored) in
+                [(&folder.git, Ignored::ByRepository), (&folder.global, Ignored::ByUser)]
+            {
+                if let Some(pattern) = patterns.iter().rfind(applies) {
+                    return if pattern.is_negative() { Ignored::No } else { ignored };
+                }
             }
             // A submodule has its own patterns.
             if folder.work_tree.is_some() {
                 break;
             }
         }
-        false
+        Ignored::No
     }
 }
 

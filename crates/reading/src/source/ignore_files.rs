@@ -29,9 +29,9 @@ fn read(folder: &Path) -> Folder {
     let mut found = Folder { path: native::from_system(folder), ..Folder::default() };
     if let Some(git_folders) = GitFolders::of_work_tree(folder) {
         let config = GitConfig::read(folder, &git_folders);
-        for file in config.global_ignore_file.into_iter().chain([git_folders.common.join("info/exclude")]) {
-            found.git.extend(ignore::patterns(&fs::read_regular(&file)));
-        }
+        let patterns_in = |file: PathBuf| ignore::patterns(&fs::read_regular(&file));
+        found.global = config.global_ignore_file.map(patterns_in).unwrap_or_default();
+        found.git = patterns_in(git_folders.common.join("info/exclude"));
         found.work_tree = Some(config.case);
     }
 

@@ -210,7 +210,8 @@ pub trait Files: Sync {
         true
     }
 
-    /// Does git ignore the file at `path`, which need not exist? It ignores no file that it tracks. Costs nothing unless it is called.
+    /// Does the repository tell git to ignore the file at `path`, which need not exist? git ignores no file that it tracks. The user's
+    /// global ignore file does not count here. Costs nothing unless it is called.
     fn is_ignored(&self, path: &str) -> bool {
         has_ignore_pattern(self, path)
     }
@@ -233,9 +234,11 @@ pub fn has_ignore_pattern<F: Files + ?Sized>(files: &F, path: &str) -> bool {
         let bytes = files.read(&path::child(folder, ".gitignore")).unwrap_or_default();
         let is_top = matches!(files.kind(&path::child(folder, ".git")), Kind::Directory | Kind::File);
         let (git, work_tree) = (ignore::patterns(&bytes), is_top.then_some(Case::Sensitive));
-        Arc::new(ignore::Folder { path: folder.to_owned(), git, work_tree, own: Vec::new() })
+        Arc::new(ignore::Folder { path: folder.to_owned(), git, work_tree, ..Default::default() })
     };
-    !path.starts_with("..") && ignore::Rules::new(path::folders_above(&path).map(look), None).git_hides(&path)
+    !path.starts_with("..")
+        && ignore::Rules::new(path::folders_above(&path).map(look), None).git_hides(&path)
+            != ignore::Ignored::No
 }
 
 /// One file that was read.

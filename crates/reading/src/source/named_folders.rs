@@ -5,7 +5,7 @@
 use std::cell::Cell;
 use std::ops::ControlFlow;
 
-use super::ignore::{self, IgnoredRoot};
+use super::ignore::{self, Ignored, IgnoredRoot};
 use super::names::local;
 use super::roots::DiskFiles;
 use super::walk::Entry;
@@ -27,7 +27,7 @@ impl DiskFiles {
         }
         let folder = native::from_system(&fs::canonicalize(local(name)).ok()?);
         let new_file = path::child(&folder, ignore::ANY_NAME);
-        if !self.rules_for(&new_file, None).git_hides(&new_file) {
+        if self.rules_for(&new_file, None).git_hides(&new_file) == Ignored::No {
             return None;
         }
 
@@ -41,7 +41,8 @@ impl DiskFiles {
     /// Whether the patterns let discovery see a file in `folder`, as `!compose.yml` or `git add --force` does.
     fn has_chosen_file(&self, folder: &str) -> bool {
         let is_found = Cell::new(false);
-        let visit = |entry: Entry<'_>| is_found.set(is_found.get() || is_chosen(&entry));
+        let visit =
+            |entry: Entry<'_>| is_found.set(is_found.get() || !entry.is_hidden_by_user && is_chosen(&entry));
         let until_found =
             |_: &str, _| if is_found.get() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) };
         self.walker(None).walk(folder, |_, _| false, visit, until_found, |_, _| {});

@@ -12,7 +12,7 @@ use super::native;
 use super::roots::{DiskFiles, read_error};
 use super::tracked::may_be_tracked;
 use super::walk::{self, Entry, Listing};
-use super::{Kind, ReadError, path};
+use super::{Content, Files as _, Kind, ReadError, path};
 use crate::hash::HashMap;
 use crate::sort::Order as _;
 
@@ -21,6 +21,8 @@ pub(super) struct Search<'d> {
     disk: &'d DiskFiles,
     found: Vec<Candidate>,
     failed: Vec<(String, ReadError)>,
+    /// The files that only the user's global ignore file hides.
+    hidden_by_user: Vec<Candidate>,
     /// The folders that were searched, by real path and by name.
     trees: Vec<(PathBuf, String)>,
     /// Links to files, and the real path of each.
@@ -29,7 +31,14 @@ pub(super) struct Search<'d> {
 
 impl<'d> Search<'d> {
     pub(super) fn new(disk: &'d DiskFiles) -> Search<'d> {
-        Search { disk, found: Vec::new(), failed: Vec::new(), trees: Vec::new(), links: Vec::new() }
+        Search {
+            disk,
+            found: Vec::new(),
+            failed: Vec::new(),
+            hidden_by_user: Vec::new(),
+            trees: Vec::new(),
+            links: Vec::new(),
+        }
     }
 
     /// Searches below the folder `root`.
@@ -56,6 +65,7 @@ impl<'d> Search<'d> {
                 open.extend(self.link(link));
             }
         }
+        self.add_hidden_files_of_scripts();
         self.links();
         self.found.order();
         (self.found, self.failed)
@@ -63,7 +73,7 @@ impl<'d> Search<'d> {
 
     /// Searches the folder `root`, whose real path is `real`, and returns the links in it.
     fn walk(&mut self, root: &str, real: &Path) -> Vec<String> {
-        let Search { disk, found, failed, .. } = self;
+        let Search { disk, found, failed, hidden_by_user, .. } = self;
         let (mut links, mut unreadable) = (Vec::new(), Vec::new());
         let visit = |entry: Entry<'_>| {
             if entry.is_undecided {
@@ -77,7 +87,9 @@ impl<'d> Search<'d> {
             let Some(candidate) = discovery::candidate(entry.path, false) else { return };
             // A folder with the name of a configuration file is searched, not read. If a file is expected
             // there, whatever refers to it reports that.
-            if entry.kind.is_file() {
+            if entry.is_hidden_by_user {
+                hidden_by_user.push(candidate);
+            } else if entry.kind.is_file() {
                 found.push(candidate);
             } else if !entry.kind.is_dir() {
                 failed.push((entry.path.to_owned(), ReadError::NotRegular));
@@ -99,6 +111,22 @@ impl<'d> Search<'d> {
         unreadable.iter().for_each(|(folder, why)| disk.failures.add(folder, why));
         self.failed.append(&mut unreadable);
         links
+    }
+
+    /// A pattern such as `*.local.*` in the user's global file must not hide what a script uses, as in `-f compose.local.yml`.
+    fn add_hidden_files_of_scripts(&mut self) {
+        if self.hidden_by_user.is_empty() {
+            return;
+        }
+        let scripts = self.found.iter().filter(|file| file.role == Role::Script);
+        let scripts = Vec::from_iter(
+            scripts.filter_map(|file| Some(Content::decode(&self.disk.read(&file.path).ok()?))),
+        );
+        for file in self.hidden_by_user.drain(..) {
+            if scripts.iter().any(|script| script.as_str().contains(path::file_name(&file.path))) {
+                self.found.push(file);
+            }
+        }
     }
 
     /// Records a link to a file; returns a link to a folder that should be searched.

@@ -40,13 +40,15 @@ impl Listing {
     }
 }
 
-/// A file or folder that is not known to be ignored.
+/// A file or folder that the repository is not known to ignore.
 pub(super) struct Entry<'a> {
     /// Its path, normalised.
     pub(super) path: &'a str,
     pub(super) kind: FileType,
     /// It is ignored unless git tracks it, and git gives no answer. The walk does not enter such a folder.
     pub(super) is_undecided: bool,
+    /// It is an untracked file that only the user's global ignore file hides.
+    pub(super) is_hidden_by_user: bool,
 }
 
 /// What decides which entries a walk skips.
@@ -101,17 +103,29 @@ impl<'d> Walker<'d> {
                 if *is_excluded || excluded(&path, kind.is_dir()) {
                     continue;
                 }
-                if ignored == Ignored::UnlessTracked && kind.is_dir() && is_ignored_output(&path, &exists) {
+                if ignored == Ignored::ByRepository && kind.is_dir() && is_ignored_output(&path, &exists) {
                     continue;
                 }
-                if ignored == Ignored::UnlessTracked && !self.tracked.has(&place, rules.case()) {
+                if ignored == Ignored::ByRepository && !self.tracked.has(&place, rules.case()) {
                     if self.tracked.is_unknown(&place) {
-                        visit(Entry { path: &path, kind: *kind, is_undecided: true });
+                        visit(Entry {
+                            path: &path,
+                            kind: *kind,
+                            is_undecided: true,
+                            is_hidden_by_user: false,
+                        });
                     }
                     continue;
                 }
 
-                visit(Entry { path: &path, kind: *kind, is_undecided: false });
+                let is_hidden_by_user = ignored == Ignored::ByUser
+                    && !self.tracked.has(&place, rules.case())
+                    && !self.tracked.is_unknown(&place);
+                if is_hidden_by_user && !kind.is_file() {
+                    continue;
+                }
+
+                visit(Entry { path: &path, kind: *kind, is_undecided: false, is_hidden_by_user });
                 if kind.is_dir() {
                     folders.push((path, rules.clone(), ignored));
                 }

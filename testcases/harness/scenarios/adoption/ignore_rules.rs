@@ -14,7 +14,11 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("ignore rules: core.ignoreCase", ignore_case),
     ("ignore rules: a linked work tree shares info/exclude", linked_work_tree),
     ("ignore rules: the global file hides nothing that is tracked, named or referred to", still_read),
-    ("ignore rules: without git, a node that the global file hides is named", without_git),
+    (
+        "ignore rules: the global file hides no file of a script, no tracked folder and no typo",
+        proves_nothing,
+    ),
+    ("ignore rules: without git, the global file hides nothing", without_git),
 ];
 
 const FOLDERS: [&str; 4] = ["ash", "elm", "fir", "oak"];
@@ -146,12 +150,33 @@ fn still_read(c: &mut Complaints) {
     c.equal("outside a work tree", &BTreeSet::from(FOLDERS), &user.checked(&[]));
 }
 
+fn proves_nothing(c: &mut Complaints) {
+    let user = User::new("proves-nothing");
+    run::write(&user.home, ".config/git/ignore", "build/\n*.env\n*.local.*\n");
+    let kafka = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n    env_file: kafak.env\n";
+    for (file, text) in [
+        ("app/package.json", "{}\n"),
+        ("app/build/compose.yml", kafka),
+        ("app/build/kafka.env", "KAFKA_NODE_ID=1\n"),
+        ("Makefile", "up:\n\tkafka-server-start.sh used.local.properties\n"),
+    ] {
+        run::write(&user.work_tree, file, text);
+    }
+    git(&user.work_tree, &["add", "--force", "app", "Makefile"]);
+    for name in ["used", "unused"] {
+        run::write(&user.work_tree, format!("{name}.local.properties"), SOUND_NODE.replace("alpha", name));
+    }
+
+    let ran = user.run(&["--show-files", "--format", "concise"]);
+    c.has(&ran.out, &["error[KL009]"]);
+    c.has(&ran.err, &["used.local.properties"]);
+    c.check(!ran.err.contains("unused.local"), || format!("a file that nothing uses is read: {}", ran.err));
+}
+
 fn without_git(c: &mut Complaints) {
     let mut user = User::new("without-git");
     run::write(&user.home, ".config/git/ignore", "elm/\n");
     run::write(&user.home, ".gitconfig", "[core]\nignoreCase = false\n");
     user.variables.push(("PATH", user.home.clone()));
-    c.equal("nodes", &Some(3), &json(&user.run(&["--format", "json"])).0["summary"]["nodes"].as_u64());
-    let strict = user.run(&["--strict", "--format", "concise"]).out;
-    c.has(&strict, &["elm/server.properties:1:1: error[KL903]", "git is missing"]);
+    c.equal("nodes", &Some(4), &json(&user.run(&["--format", "json"])).0["summary"]["nodes"].as_u64());
 }

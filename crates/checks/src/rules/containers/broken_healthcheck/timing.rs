@@ -63,7 +63,8 @@ pub(super) fn gives_up(checked: &Checked<'_>) -> Option<Finding> {
         Some(period) => duration::seconds(period.known()?.trim())?,
         None => 0.0,
     };
-    let total = start_period + retries * (between + each);
+    // Rounded to milliseconds, because three times 1.1 is not exactly 3.3.
+    let total = ((start_period + retries * (between + each)) * 1000.0).round() / 1000.0;
     if total >= LEAST || node.image.facts.is_native || !node.image.facts.is_kafka() {
         return None;
     }
