@@ -97,12 +97,10 @@ fn with_lines<'r>(input: &Input, path: &'r str, lines: &[String]) -> Result<List
     };
 
     let content = Content::decode(old.as_deref().unwrap_or_default());
-    let mut text = content.as_str().to_owned();
-    if !content.body().is_empty() && !text.ends_with('\n') {
-        text.push('\n');
-    }
+    let is_line_open = !content.body().is_empty() && !content.body().ends_with('\n');
+    let mut text = String::from(if is_line_open { "\n" } else { "" });
     text.extend(lines.iter().map(|line| format!("{line}\n")));
     // A reason may have characters that Latin-1 lacks.
-    let new = content.encoding().encode(&text).unwrap_or_else(|| text.into_bytes());
+    let new = [content.to_disk(), content.encode(&text).unwrap_or_else(|| text.into_bytes())].concat();
     Ok(List { path, old, new, added: lines.len() })
 }

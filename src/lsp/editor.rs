@@ -126,7 +126,7 @@ impl Document {
         } else {
             [mark, &self.text].concat()
         };
-        self.disk.encoding().encode(&text).unwrap_or_else(|| text.into_bytes())
+        self.disk.encode(&text).unwrap_or_else(|| text.into_bytes())
     }
 }
 

@@ -5,6 +5,7 @@
 use std::io::{self, BufRead, Read as _, Write};
 
 use gen_lsp_types::json_rpc::Id;
+use reading::source::stand_in;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -71,6 +72,7 @@ fn header(input: &mut dyn BufRead) -> io::Result<Option<u64>> {
 /// Writes a message.
 pub(super) fn write(output: &mut dyn Write, message: &Value) -> io::Result<()> {
     let text = message.to_string();
+    let text = stand_in::shown(&text);
     write!(output, "Content-Length: {}\r\n\r\n{text}", text.len())?;
     output.flush()
 }

@@ -105,9 +105,9 @@ mod tests {
     fn a_character_of_latin_1_is_one_column() {
         let mut sources = Sources::default();
         let id = sources.add("a.properties", *b"a=\xe9\xe8x");
-        let position = Encoding::Utf16.position(sources.file(id), 6);
+        let position = Encoding::Utf16.position(sources.file(id), 10);
         assert_eq!(position, Position { line: 0, character: 4 });
-        assert_eq!(Encoding::Utf16.offset(sources.file(id), position), 6);
+        assert_eq!(Encoding::Utf16.offset(sources.file(id), position), 10);
     }
 
     #[test]

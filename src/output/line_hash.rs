@@ -3,8 +3,7 @@
 
 use engine::diagnostic::Secrets;
 use reading::hash::HashMap;
-use reading::source::FileEncoding;
-use reading::source::{File, FileId};
+use reading::source::{File, FileEncoding, FileId, stand_in};
 
 /// Characters that a hash is made of, blanks not counted.
 const BLOCK: usize = 100;
@@ -41,11 +40,14 @@ fn units(file: &File) -> (Vec<(u16, usize)>, Vec<usize>) {
     let (mut units, mut starts) = (Vec::with_capacity(file.bytes().len() + 1), Vec::new());
     let (mut starts_line, mut was_return, mut at) = (true, false, 0);
     // GitHub reads each file as UTF-8.
-    let is_broken = |c: char| file.encoding() == FileEncoding::Latin1 && matches!(c, '\u{80}'..='\u{ff}');
-    let text = file
-        .as_str()
-        .chars()
-        .map(|c| (if is_broken(c) { char::REPLACEMENT_CHARACTER } else { c }, c.len_utf8()));
+    let has_stand_ins = file.encoding() == FileEncoding::InvalidUtf8;
+    let bytes = if has_stand_ins { &file.content().to_disk() } else { file.bytes() };
+    let length = |c: char| c.len_utf8() * if has_stand_ins && stand_in::is(c) { stand_in::LEN } else { 1 };
+    let text = bytes.utf8_chunks().flat_map(|chunk| {
+        let invalid = chunk.invalid().len() * stand_in::LEN;
+        let broken = (invalid > 0).then_some((char::REPLACEMENT_CHARACTER, invalid));
+        chunk.valid().chars().map(|c| (c, length(c))).chain(broken)
+    });
     // Behind the last character comes one that stands for the end.
     for (c, length) in text.chain([('\u{ffff}', 0)]) {
         let place = at;

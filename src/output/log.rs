@@ -94,7 +94,7 @@ pub(crate) fn decode(bytes: Vec<u8>) -> String {
     let text = match content.encoding() {
         _ if content.is_full_of_nuls() => content.body().replace('\0', "").into(),
         // A log that is cut in the middle of a character is still UTF-8.
-        FileEncoding::Latin1 => String::from_utf8_lossy(&bytes),
+        FileEncoding::InvalidUtf8 => String::from_utf8_lossy(&bytes),
         _ => content.as_str().into(),
     };
     without_mark(&text).replace("\r\n", "\n").replace('\r', "\n")

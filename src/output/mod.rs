@@ -55,7 +55,7 @@ use engine::diagnostic::{Diagnostic, Fix, Label, Secrets, Severity, mask, real_n
 use engine::path_base::PathBase;
 use engine::report::Report;
 use line_hash::LineHashes;
-use reading::source::{File, FileId, Sources, Span};
+use reading::source::{File, FileId, Sources, Span, stand_in};
 use text::is_control;
 
 pub(crate) use changes::changes;
@@ -302,7 +302,7 @@ impl<'r> Views<'r> {
         self.get(span.file).is_some_and(|view| {
             view.hidden(span.range(), diagnostic)
                 .into_iter()
-                .any(|word| text.contains(&*view.file.text(word)))
+                .any(|word| stand_in::shown(text).contains(&*stand_in::shown(&view.file.text(word))))
         })
     }
 

@@ -137,8 +137,8 @@ impl<'d> Document<'d> {
         {
             lines.order_by(|a, b| a.key().cmp(b.key()));
         }
-        // The same text in another encoding is a change, too.
-        if self.encoding() != FileEncoding::Utf8 {
+        // The same text in UTF-16 is a change, too.
+        if self.encoding().is_utf16() {
             lines.push(Line { code: format!("{:?}", self.encoding()).into(), range: None });
         }
         lines

@@ -5,6 +5,7 @@ use std::ops::Range;
 use super::super::wrap::{TAB, columns};
 use super::super::{View, is_control};
 use engine::diagnostic::Diagnostic;
+use reading::source::stand_in;
 
 /// Appends a line as it is shown, and returns where each of `marks` (sorted) is in `out`. `gap` stands for what is left out.
 pub(super) fn draw(
@@ -78,7 +79,9 @@ fn without_indent_if_long(
 fn character(view: &View<'_>, at: usize) -> (char, usize) {
     let text = view.file.as_str();
     let outside = if at < text.len() { char::REPLACEMENT_CHARACTER } else { ' ' };
-    text.get(at..).and_then(|rest| rest.chars().next()).map_or((outside, 1), |c| (c, c.len_utf8()))
+    text.get(at..)
+        .and_then(|rest| rest.chars().next())
+        .map_or((outside, 1), |c| (stand_in::letter(c), c.len_utf8()))
 }
 
 /// The parts of a line that are shown: all of it if there is room, else windows around the marks.

@@ -152,7 +152,7 @@ fn rdjson(result: &Value, json: &View, report: &Report, c: &mut Complaints) {
         let file = report.sources.file(report.sources.find(text(&location["path"])).unwrap());
         let position = &location["range"][at];
         let line = offset(&position["line"]);
-        file.lines()[line - 1] as usize + offset(&position["column"]) - 1
+        file.reported_offset(file.lines()[line - 1]) as usize + offset(&position["column"]) - 1
     };
     for (told, d) in diagnostics.iter().zip(json.diagnostics()) {
         c.check(matches!(text(&told["severity"]), "ERROR" | "WARNING" | "INFO"), || told.to_string());

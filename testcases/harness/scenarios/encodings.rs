@@ -25,6 +25,9 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("other encodings::a fix keeps all other bytes", fixes),
         trial("other encodings::a plan sees a new encoding", plans),
         trial("other encodings::secrets stay masked", secrets),
+        trial("other encodings::a stray byte leaves the rest of a file UTF-8", stray_byte),
+        trial("other encodings::an ellipsis of Windows-1252 is no line break", ellipsis),
+        trial("other encodings::a plan compares the bytes of a value", changed_bytes),
     ]
 }
 
@@ -93,6 +96,51 @@ fn plans(c: &mut Complaints) {
         run::write(folder.path(), format!("{side}/users.txt"), users);
     }
     c.has(&run::run(&folder.path().join("after"), &["changes", "--before", "../before"]).out, &["users.txt"]);
+}
+
+/// A script that starts a node with this rack.
+fn script(rack: &[u8]) -> Vec<u8> {
+    let start = "#!/bin/sh\ndocker run -d --name kafka -e KAFKA_NODE_ID=1 -e KAFKA_PROCESS_ROLES=broker,controller \
+        -e KAFKA_LISTENERS=PLAINTEXT://localhost:9092,CONTROLLER://:9093 -e KAFKA_CONTROLLER_LISTENER_NAMES=CONTROLLER \
+        -e KAFKA_CONTROLLER_QUORUM_VOTERS=1@localhost:9093 -e KAFKA_BROKER_RACK=";
+    [start.as_bytes(), rack, b" apache/kafka:4.1.0\n"].concat()
+}
+
+fn plan_for(before: &[u8], after: &[u8]) -> String {
+    let folder = scratch::new_folder();
+    run::write(folder.path(), "before/run.sh", before);
+    run::write(folder.path(), "after/run.sh", after);
+    run::run(&folder.path().join("after"), &["changes", "--before", "../before"]).out
+}
+
+fn stray_byte(c: &mut Complaints) {
+    let folder = scratch::new_folder();
+    let valid = script("Città".as_bytes());
+    let stray = [valid.clone(), latin1("# café\n")].concat();
+    run::write(folder.path(), "run.sh", &stray);
+    c.lacks(&run::run(folder.path(), &["check"]).out, &["KL004"]);
+    c.has(&plan_for(&valid, &stray), &["nothing to do"]);
+
+    run::run(folder.path(), &["--fix", "--unsafe-fixes"]);
+    let fixed = fs::read(folder.path().join("run.sh")).unwrap();
+    c.has(&String::from_utf8_lossy(&fixed), &["RACK=Città "]);
+}
+
+fn ellipsis(c: &mut Complaints) {
+    let folder = scratch::new_folder();
+    let compose = COMPOSE.replacen("broker,", "brokr,", 1);
+    run::write(
+        folder.path(),
+        "q.md",
+        latin1(&format!("```yaml\n# Kafka\u{85} see the wiki\n{compose}```\n")),
+    );
+    let out = run::run(folder.path(), &["q.md", "--format", "concise"]).out;
+    c.has(&out, &["brokr"]);
+    c.lacks(&out, &["KL002"]);
+}
+
+fn changed_bytes(c: &mut Complaints) {
+    c.has(&plan_for(&script(&latin1("Zürich")), &script("Zürich".as_bytes())), &["broker.rack"]);
 }
 
 fn secrets(c: &mut Complaints) {

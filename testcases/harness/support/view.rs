@@ -61,7 +61,12 @@ pub(crate) fn offset(value: &Value) -> usize {
 /// The 1-based line and column of a byte, with columns in characters: LF, CR and CRLF end a line, a byte order
 /// mark does not count, and text that is not UTF-8 has one character per byte.
 pub(crate) fn position(bytes: &[u8], at: usize) -> (u64, u64) {
-    let utf8 = std::str::from_utf8(bytes).is_ok();
+    // Each byte that is not valid UTF-8 is a column.
+    let mut starts_character = Vec::new();
+    for chunk in bytes.utf8_chunks() {
+        starts_character.extend(chunk.valid().bytes().map(|byte| byte & 0xc0 != 0x80));
+        starts_character.extend(chunk.invalid().iter().map(|_| true));
+    }
     let (mut line, mut column) = (1, 1);
     for i in 0..at.min(bytes.len()) {
         let ends_line = bytes[i] == b'\n' || bytes[i] == b'\r' && bytes.get(i + 1) != Some(&b'\n');
@@ -70,7 +75,7 @@ pub(crate) fn position(bytes: &[u8], at: usize) -> (u64, u64) {
             column = 1;
         } else if bytes.starts_with(b"\xef\xbb\xbf") && i < 3 {
             // A byte order mark does not count.
-        } else if !utf8 || bytes[i] & 0xc0 != 0x80 {
+        } else if starts_character[i] {
             column += 1;
         }
     }

@@ -92,7 +92,7 @@ fn collide(a: &Edit, b: &Edit) -> bool {
 }
 
 fn fits_file(file: &File, edit: &Edit) -> bool {
-    file.as_str().get(edit.span.range()).is_some() && file.encoding().encode(&edit.replacement).is_some()
+    file.as_str().get(edit.span.range()).is_some() && file.content().encode(&edit.replacement).is_some()
 }
 
 /// A new line gets the same line end as the others in the file.
@@ -118,5 +118,5 @@ pub fn apply(file: &File, edits: &[Edit]) -> Vec<u8> {
     }
     out.push_str(text.get(at..).unwrap_or_default());
     // A file stays as it is if its encoding lacks a new character.
-    file.encoding().encode(&out).unwrap_or_else(|| file.content().to_disk())
+    file.content().encode(&out).unwrap_or_else(|| file.content().to_disk())
 }

@@ -21,7 +21,7 @@ use std::cell::Cell;
 use crate::container::Gap;
 use crate::hash::HashMap;
 use crate::interpolate::{self, Unset, Value, interpolate};
-use crate::source::{Content, FileEncoding, FileId, Span};
+use crate::source::{Content, FileId, Span, stand_in};
 use crate::text::{Encoding, Text, Use};
 use parser::Parser;
 
@@ -122,7 +122,7 @@ impl Dotenv {
 
 /// Parses a file in the usual format.
 pub fn parse(file: FileId, content: &Content) -> Dotenv {
-    let source = as_go_reads(file, content);
+    let source = body(file, content);
     let mut parser = Parser { source: &source, at: 0, found: start(file, content) };
     while parser.statement_start() {
         parser.statement();
@@ -148,14 +148,13 @@ pub fn changes_no_variable(line: &[u8]) -> bool {
 
 /// Parses a file in `format: raw`.
 pub fn parse_raw(file: FileId, content: &Content) -> Dotenv {
-    let source = as_go_reads(file, content);
+    let source = body(file, content);
     let mut found = start(file, content);
     for line in source.slice().split(b'\n') {
         let length = line.as_str().strip_suffix('\r').unwrap_or(line.as_str()).len();
         let blank = line.as_str().len() - line.as_str().trim_start().len();
         let line = line.range(blank.min(length)..length);
-        // An escape in a file's text is a byte that is not UTF-8.
-        if line.as_str().contains(char::REPLACEMENT_CHARACTER) && content.encoding() == FileEncoding::Latin1 {
+        if line.as_str().contains(stand_in::is) {
             found.problems.push(Problem { span: line.span(), kind: ProblemKind::NotUtf8 });
         }
         if line.is_empty() {
@@ -276,29 +275,9 @@ fn start(file: FileId, content: &Content) -> Dotenv {
     Dotenv { problems: problem.into_iter().collect(), ..Dotenv::default() }
 }
 
-/// The file as text, without its byte order mark. Each byte that is not UTF-8 becomes a replacement character,
-/// as in Go.
-fn as_go_reads(file: FileId, content: &Content) -> Text {
+/// The file as text, without its byte order mark.
+fn body(file: FileId, content: &Content) -> Text {
     let body = if content.is_full_of_nuls() { "" } else { content.body() };
-    let mut at = content.mark_len();
-    let place = Span::new(file, at..at + body.len());
-    let mut text = Text::at(place);
-    if content.encoding() != FileEncoding::Latin1 {
-        text.push_literal(body, place, Encoding::default());
-        return text;
-    }
-
-    for chunk in FileEncoding::Latin1.encode(body).unwrap_or_default().utf8_chunks() {
-        // Each byte outside ASCII takes two in the content.
-        let valid = chunk.valid().chars().map(|c| (c, if c.is_ascii() { 1 } else { 2 * c.len_utf8() }));
-        for (c, length) in valid.chain(chunk.invalid().iter().map(|_| (char::REPLACEMENT_CHARACTER, 2))) {
-            let span = Span::new(file, at..at + length);
-            match c.is_ascii() {
-                true => text.push_literal(c.encode_utf8(&mut [0; 4]), span, Encoding::default()),
-                false => text.push_decoded(c.encode_utf8(&mut [0; 4]), span),
-            }
-            at += length;
-        }
-    }
-    text
+    let start = content.mark_len();
+    Text::literal(body, Span::new(file, start..start + body.len()), Encoding::default())
 }

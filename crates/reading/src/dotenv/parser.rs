@@ -1,7 +1,7 @@
 //! Parses the usual format, statement by statement.
 
 use super::{Dotenv, Entry, Problem, ProblemKind, Quote, RawValue};
-use crate::source::Span;
+use crate::source::{Span, stand_in};
 use crate::text::{Base, Encoding, Slice, Text};
 
 /// What the parser considers a space: not a line end, and only two Unicode characters.
@@ -75,7 +75,7 @@ impl<'a> Parser<'a> {
         let name_start = self.at;
         let end = self.rest().char_indices().find(|(_, c)| {
             let fine = is_blank(*c) || c.is_alphanumeric() || matches!(c, '_' | '.' | '-' | '[' | ']');
-            !fine
+            !fine || stand_in::is(*c)
         });
         let (name_end, inherits) = match end {
             None => {

@@ -139,8 +139,8 @@ fn the_raw_format() {
 fn bytes_that_are_no_utf8() {
     let found = parse(FILE, b"A=a\xffb\n\xc3(=1\nB=2\n");
     let value = &found.entries[0].value.as_ref().unwrap().text;
-    assert_eq!(value.as_str(), "a\u{fffd}b");
-    assert_eq!(value.slice().range(4..5).span(), Span::new(FILE, 4..5));
-    assert_eq!(found.problems[0].span, Span::new(FILE, 6..7));
+    assert_eq!(stand_in::shown(value.as_str()), "aÿb");
+    assert_eq!(value.slice().range(5..6).span(), Span::new(FILE, 7..8));
+    assert_eq!(found.problems[0].span, Span::new(FILE, 9..13));
     assert_eq!(found.entries[1].key.as_str(), "B");
 }

@@ -2,12 +2,12 @@
 
 use super::{Problem, Properties, Property};
 use crate::invisible;
-use crate::source::{FileId, Span};
+use crate::source::{FileId, Span, stand_in};
 use crate::text::{Encoding, Part, Slice, Text};
 
 #[derive(Clone, Copy)]
 pub(super) enum Input<'a> {
-    File { file: FileId, is_latin1: bool },
+    File(FileId),
     Value(Slice<'a>),
 }
 
@@ -51,7 +51,7 @@ impl<'a> Lexer<'a> {
 
     fn span(&self, from: usize, to: usize) -> Span {
         match self.input {
-            Input::File { file, .. } => Span::new(file, from..to),
+            Input::File(file) => Span::new(file, from..to),
             Input::Value(slice) => slice.range(from..to).span(),
         }
     }
@@ -271,7 +271,7 @@ impl<'a> Lexer<'a> {
 
     fn literal(&self, from: usize, to: usize, part: Part, text: &mut Text) {
         match self.input {
-            Input::File { .. } => {
+            Input::File(_) => {
                 let encoding = Encoding { properties: Some(part), ..Encoding::default() };
                 let bytes = self.bytes.get(from..to).unwrap_or_default();
                 let string = std::str::from_utf8(bytes).unwrap_or_default();
@@ -290,6 +290,7 @@ impl<'a> Lexer<'a> {
         let end = self.character_end(at);
         let span = self.span(from, end);
         let bytes = self.bytes.get(at..end).unwrap_or_default();
+        let written = str::from_utf8(bytes).unwrap_or_default();
         if matches!(self.input, Input::Value(_)) && bytes == HOLE_BYTES {
             text.push_hole(span);
         } else if let Some(character) = self.invisible(bytes) {
@@ -297,11 +298,14 @@ impl<'a> Lexer<'a> {
             if part == Part::Value {
                 text.push_decoded(invisible::replacement(character), span);
             }
-        } else if matches!(self.input, Input::File { is_latin1: true, .. }) {
-            text.push_decoded(str::from_utf8(bytes).unwrap_or_default(), span);
+        } else if matches!(self.input, Input::Value(_))
+            && !self.is_whole_file
+            && written.contains(stand_in::is)
+        {
+            // The tool that passes on a variable may replace such a byte, so Java's character is unknown.
+            text.push_decoded(written, span);
         } else {
-            let string: String = bytes.iter().map(|b| char::from(*b)).collect();
-            text.push_decoded(&string, span);
+            text.push_decoded(&stand_in::as_latin1(written), span);
         }
         while i < to && self.offset(i).is_some_and(|o| o < end) {
             i += 1;
@@ -314,7 +318,7 @@ impl<'a> Lexer<'a> {
         if matches!(self.input, Input::Value(_)) && !self.is_whole_file {
             return None;
         }
-        let character = str::from_utf8(bytes).ok()?.chars().next()?;
+        let character = stand_in::letter(str::from_utf8(bytes).ok()?.chars().next()?);
         invisible::name(character).map(|_| character)
     }
 

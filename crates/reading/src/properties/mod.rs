@@ -18,7 +18,7 @@ mod lexer;
 #[cfg(test)]
 mod tests;
 
-use crate::source::{Content, FileEncoding, FileId, Span};
+use crate::source::{Content, FileId, Span};
 use crate::text::{Encoding, Part, Slice, Text};
 use lexer::{Input, Lexer, is_blank, is_line_end};
 
@@ -100,8 +100,7 @@ impl Properties {
 /// Parses a file.
 pub fn parse_file(file: FileId, content: &Content) -> Properties {
     let bytes = content.bytes();
-    let is_latin1 = content.encoding() == FileEncoding::Latin1;
-    let mut lexer = Lexer::new(Input::File { file, is_latin1 }, bytes);
+    let mut lexer = Lexer::new(Input::File(file), bytes);
     let mark = content.mark_len();
     lexer.at = mark;
     lexer.run(None);

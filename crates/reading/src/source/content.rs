@@ -4,7 +4,10 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 use arcstr::ArcStr;
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, mem};
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
+
+use super::stand_in;
+use crate::hash::HashSet;
 
 /// The byte order mark, as it is in a decoded text.
 pub const BYTE_ORDER_MARK: &str = "\u{feff}";
@@ -18,8 +21,8 @@ pub enum FileEncoding {
     Utf16Le,
     /// Big-endian with a byte order mark.
     Utf16Be,
-    /// Anything else, including binary files: each byte is one character of ISO-8859-1.
-    Latin1,
+    /// Anything else, such as Latin-1 or a binary file. The valid parts are read as UTF-8, and each other byte as a [`stand_in`].
+    InvalidUtf8,
 }
 
 /// The text of a file, and its encoding. Two contents are equal exactly if their files have the same bytes.
@@ -39,10 +42,7 @@ impl Content {
             Some(text) if declared == UTF_16LE => (text, FileEncoding::Utf16Le),
             Some(text) if declared == UTF_16BE => (text, FileEncoding::Utf16Be),
             Some(text) => (text, FileEncoding::Utf8),
-            None => match bytes.strip_prefix(BYTE_ORDER_MARK.as_bytes()) {
-                Some(rest) => (Cow::from(BYTE_ORDER_MARK) + mem::decode_latin1(rest), FileEncoding::Latin1),
-                None => (mem::decode_latin1(bytes), FileEncoding::Latin1),
-            },
+            None => (stand_in::decode(bytes).into(), FileEncoding::InvalidUtf8),
         };
         Content { text: ArcStr::from(&*text), encoding }
     }
@@ -91,16 +91,12 @@ impl Content {
         self.encoding
     }
 
-    /// The first character whose byte is not valid UTF-8, if the file is [`FileEncoding::Latin1`].
+    /// The first byte that is not valid UTF-8.
     pub fn first_invalid(&self) -> Option<Range<usize>> {
-        if self.encoding != FileEncoding::Latin1 {
+        if self.encoding != FileEncoding::InvalidUtf8 {
             return None;
         }
-        let disk = self.to_disk();
-        let valid = disk.utf8_chunks().next()?.valid().as_bytes().get(self.mark_len()..)?;
-        // Each byte outside ASCII takes two in the text.
-        let start = self.mark_len() + valid.len() + valid.iter().filter(|byte| !byte.is_ascii()).count();
-        Some(start..start + 2)
+        self.text.find(stand_in::is).map(|start| start..start + stand_in::LEN)
     }
 
     /// Returns `true` if every other byte at the start is NUL, as in UTF-16 without a byte order mark. No reader
@@ -111,12 +107,36 @@ impl Content {
 
     /// Returns `true` for an archive, a key store or an encrypted file.
     pub fn is_binary(&self) -> bool {
-        self.encoding == FileEncoding::Latin1 && self.text.contains('\0')
+        self.encoding == FileEncoding::InvalidUtf8 && self.text.contains('\0')
     }
 
     /// The bytes of the file.
     pub fn to_disk(&self) -> Vec<u8> {
-        self.encoding.encode(&self.text).unwrap_or_default()
+        self.encode(&self.text).unwrap_or_default()
+    }
+
+    /// The bytes that save `text` in this file; `None` if its encoding lacks one of the characters.
+    pub fn encode(&self, text: &str) -> Option<Vec<u8>> {
+        match self.encoding {
+            FileEncoding::Utf8 => Some(text.into()),
+            FileEncoding::Utf16Le => Some(text.encode_utf16().flat_map(u16::to_le_bytes).collect()),
+            FileEncoding::Utf16Be => Some(text.encode_utf16().flat_map(u16::to_be_bytes).collect()),
+            FileEncoding::InvalidUtf8 => self.encode_mixed(text),
+        }
+    }
+
+    /// A character that the file already has in UTF-8 stays UTF-8. Any other is saved as Latin-1.
+    fn encode_mixed(&self, text: &str) -> Option<Vec<u8>> {
+        let in_utf8: HashSet<char> =
+            self.text.chars().filter(|c| !c.is_ascii() && !stand_in::is(*c)).collect();
+        let mut bytes = Vec::with_capacity(text.len());
+        for c in text.chars() {
+            match in_utf8.contains(&c) {
+                true => bytes.extend(c.encode_utf8(&mut [0; 4]).bytes()),
+                false => bytes.push(u8::try_from(stand_in::letter(c)).ok()?),
+            }
+        }
+        Some(bytes)
     }
 }
 
@@ -124,19 +144,6 @@ impl FileEncoding {
     /// Returns `true` for either byte order.
     pub fn is_utf16(self) -> bool {
         matches!(self, FileEncoding::Utf16Le | FileEncoding::Utf16Be)
-    }
-
-    /// The bytes of `text` in this encoding; `None` if the encoding lacks one of its characters.
-    pub fn encode(self, text: &str) -> Option<Vec<u8>> {
-        match self {
-            FileEncoding::Utf8 => Some(text.into()),
-            FileEncoding::Utf16Le => Some(text.encode_utf16().flat_map(u16::to_le_bytes).collect()),
-            FileEncoding::Utf16Be => Some(text.encode_utf16().flat_map(u16::to_be_bytes).collect()),
-            FileEncoding::Latin1 => {
-                let (mark, body) = text.split_at(text.len() - without_mark(text).len());
-                mem::is_str_latin1(body).then(|| [mark.as_bytes(), &mem::encode_latin1_lossy(body)].concat())
-            }
-        }
     }
 }
 
@@ -151,28 +158,39 @@ mod tests {
 
     #[test]
     fn decodes_each_encoding() {
-        let cases: [(&[u8], &str, FileEncoding); 8] = [
+        let cases: [(&[u8], &str, FileEncoding); 9] = [
             (b"\xc3\xa9", "é", FileEncoding::Utf8),
             (b"\xef\xbb\xbfa", "\u{feff}a", FileEncoding::Utf8),
             (b"\xff\xfe\xe9\0", "\u{feff}é", FileEncoding::Utf16Le),
             (b"\xfe\xff\0\xe9", "\u{feff}é", FileEncoding::Utf16Be),
-            (b"\xe9\x80", "é\u{80}", FileEncoding::Latin1),
-            (b"\xef\xbb\xbf\xe9", "\u{feff}é", FileEncoding::Latin1),
+            (b"\xe9\x80", "é\u{80}", FileEncoding::InvalidUtf8),
+            (b"\xc3\xa0\xe9", "àé", FileEncoding::InvalidUtf8),
+            (b"\xef\xbb\xbf\xe9", "\u{feff}é", FileEncoding::InvalidUtf8),
             // Half a character, and UTF-16 without a mark.
-            (b"\xff\xfea", "ÿþa", FileEncoding::Latin1),
+            (b"\xff\xfea", "ÿþa", FileEncoding::InvalidUtf8),
             (b"a\0b\0", "a\0b\0", FileEncoding::Utf8),
         ];
         for (bytes, text, encoding) in cases {
             let content = Content::decode(bytes);
-            assert_eq!((content.as_str(), content.encoding()), (text, encoding));
+            assert_eq!((&*stand_in::shown(content.as_str()), content.encoding()), (text, encoding));
         }
     }
 
     #[test]
     fn finds_the_first_invalid_byte() {
         assert_eq!(Content::decode(b"a\xc3\xa9").first_invalid(), None);
-        assert_eq!(Content::decode(b"a\xc3\xa9\xe9").first_invalid(), Some(5..7));
-        assert_eq!(Content::decode(b"\xef\xbb\xbfa\xe9").first_invalid(), Some(4..6));
+        assert_eq!(Content::decode(b"a\xc3\xa9\xe9").first_invalid(), Some(3..7));
+        assert_eq!(Content::decode(b"\xef\xbb\xbfa\xe9").first_invalid(), Some(4..8));
+    }
+
+    #[test]
+    fn saves_new_characters_as_latin1_and_keeps_the_others() {
+        let content = Content::decode(b"\xc3\xa0\xe9");
+        assert_eq!(content.encode(&format!("{}àü", content.as_str())).unwrap(), b"\xc3\xa0\xe9\xc3\xa0\xfc");
+        assert_eq!(content.encode("€"), None);
+
+        let with_real_letter = ["\u{106fc}".as_bytes(), b"\xfc"].concat();
+        assert_eq!(Content::decode(&with_real_letter).to_disk(), with_real_letter);
     }
 
     proptest::proptest! {

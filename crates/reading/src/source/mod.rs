@@ -32,6 +32,7 @@ pub mod render;
 mod roots;
 mod search;
 mod size;
+pub mod stand_in;
 mod state_folder;
 mod tracked;
 mod unchanged;
@@ -328,13 +329,13 @@ impl File {
         start.max(self.content.mark_len())
     }
 
-    /// The byte offset that output formats give for `offset`. In Latin-1, it counts the bytes on disk.
+    /// The byte offset that output formats give for `offset`. A [`stand_in`] counts as the one byte that it is on disk.
     pub fn reported_offset(&self, offset: u32) -> u32 {
-        if self.encoding() != FileEncoding::Latin1 {
+        if self.encoding() != FileEncoding::InvalidUtf8 {
             return offset;
         }
-        let before = self.text(self.content.mark_len()..offset as usize);
-        offset - u32::try_from(before.len() - before.chars().count()).unwrap_or(0)
+        let stand_ins = self.text(0..offset as usize).matches(stand_in::is).count();
+        offset - u32::try_from(stand_ins * (stand_in::LEN - 1)).unwrap_or(0)
     }
 
     /// The offsets at which lines start. LF, CR and CRLF end a line.

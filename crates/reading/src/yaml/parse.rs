@@ -7,7 +7,7 @@ use super::load::{Hidden, Loader, What, odd_characters};
 use super::{Problem, Tree, check};
 use crate::hash::HashMap;
 use crate::sort::Order as _;
-use crate::source::{Content, FileEncoding, FileId, Span};
+use crate::source::{Content, FileId, Span};
 use arcstr::ArcStr;
 use granit_parser::Parser;
 
@@ -30,13 +30,8 @@ pub fn parse(file: FileId, source: &Content, with_comments: bool) -> Tree {
         return refused(file, source.first_invalid().unwrap_or_default(), "this is not UTF-8 text");
     }
 
-    let text = match source.encoding() {
-        // These bytes are letters in other encodings, not control characters or line breaks. `¿` has the same length.
-        FileEncoding::Latin1 => source.text.replace(|c| matches!(c, '\u{80}'..='\u{9f}'), "¿").into(),
-        _ => source.text.clone(),
-    };
-    let mut tree = empty(file, text.clone());
-    load(&text, with_comments, &mut tree);
+    let mut tree = empty(file, source.text.clone());
+    load(&source.text, with_comments, &mut tree);
     let mut problems = std::mem::take(&mut tree.problems);
     problems.order_by_key(|problem| tree.place(problem).start as usize);
     tree.problems = problems;

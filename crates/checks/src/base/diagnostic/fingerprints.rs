@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::{Diagnostic, Secrets, secrets};
 use crate::base::path_base::PathBase;
 use reading::hash::HashMap;
-use reading::source::{Sources, Span};
+use reading::source::{Sources, Span, stand_in};
 
 /// Numbers the findings that have the same rule, path, node and key, in the order of [`Diagnostic::found_at`].
 #[derive(Default)]
@@ -99,7 +99,7 @@ fn fingerprint(rule: &str, path: &str, node: Option<&str>, keys: &[String]) -> u
     let mut hash = mix(0xcbf2_9ce4_8422_2325, rule.as_bytes());
     hash = mix(hash, path.as_bytes());
     for part in node.into_iter().chain(keys.first().map(String::as_str)) {
-        hash = mix(mix(hash, b"\0"), part.as_bytes());
+        hash = mix(mix(hash, b"\0"), part.replace(stand_in::is, "\u{fffd}").as_bytes());
     }
     hash
 }

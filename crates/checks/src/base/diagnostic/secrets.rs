@@ -13,7 +13,7 @@ use model::Model;
 use model::mention::unmarked;
 use reading::hash::HashSet;
 use reading::sort::{Order as _, distinct};
-use reading::source::{FileId, Sources, Span};
+use reading::source::{FileId, Sources, Span, stand_in};
 use reading::text::{HOLE, Text};
 
 /// How far from a label to look for secrets that a text may quote.
@@ -72,7 +72,9 @@ impl<'s> Secrets<'s> {
         let texts = secrets.into_iter().map(|span| self.sources.text(*span));
         // An escape or a line end between two parts says nothing.
         let texts = texts.filter(|text| text.len() > 2 && text.contains(char::is_alphanumeric));
-        texts.fold(shown, |shown, secret| shown.replace(&*secret, mask::HIDDEN).into())
+        texts.fold(shown, |shown, secret| {
+            shown.replace(&*secret, mask::HIDDEN).replace(&stand_in::as_latin1(&secret), mask::HIDDEN).into()
+        })
     }
 
     /// The `address` at `span`, without the start of a password at its end. A shell ends the command at the `;` of `ann:pass;word@host`.
@@ -176,7 +178,7 @@ fn is_known_key(key: &str) -> bool {
 
 /// A message may have a value in lower or upper case, or read as Latin-1, as Kafka does.
 fn spellings(written: &str) -> impl Iterator<Item = String> + use<> {
-    let latin = String::from_iter(written.bytes().map(char::from));
+    let latin = stand_in::as_latin1(written);
     let forms = [written.to_owned(), latin.trim_end().to_owned(), latin];
     let cases = |form: String| {
         [form.to_lowercase(), form.to_uppercase(), form.to_ascii_lowercase(), form.to_ascii_uppercase(), form]
@@ -249,11 +251,14 @@ impl Near {
         for text in [secret, whole, first].into_iter().chain(words(whole).filter(is_mixed)) {
             if text.chars().count() > 1 && !text.bytes().all(|b| b == b'*') {
                 self.whole.push(text.to_owned());
+                if text.contains(stand_in::is) {
+                    self.whole.push(stand_in::as_latin1(text));
+                }
             }
         }
         if holds_label {
             // Kafka drops the backslashes of a property file, and reads it as Latin-1.
-            let as_read = String::from_iter(whole.bytes().filter(|byte| *byte != b'\\').map(char::from));
+            let as_read = stand_in::as_latin1(whole).replace('\\', "");
             self.words.extend(words(whole).chain(words(&as_read)).map(str::to_owned));
             let digits = whole.trim_start_matches(['+', '-', '.']);
             self.is_number |= digits.starts_with(|c: char| c.is_ascii_digit());

@@ -208,7 +208,7 @@ impl Members {
 fn speaks_of_kafka(cx: &WholeRun<'_>, file: FileId) -> bool {
     let file = cx.sources.file(file);
     let code = comments::blank(file.name(), &file.as_str().replace('\0', "")).to_ascii_lowercase();
-    let is_undecodable = file.encoding() == FileEncoding::Latin1 && file.name().contains("compose");
+    let is_undecodable = file.encoding() == FileEncoding::InvalidUtf8 && file.name().contains("compose");
     code.contains("kafka") || is_undecodable && !code.contains("image")
 }
 

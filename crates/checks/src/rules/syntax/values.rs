@@ -7,7 +7,7 @@ use crate::base::prelude::*;
 use knowledge::kafka::catalog::Type;
 use model::DocumentKind;
 use reading::invisible;
-use reading::source::FileEncoding;
+use reading::source::stand_in;
 
 /// The variables of a container.
 pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
@@ -169,9 +169,7 @@ pub(crate) fn in_file(cx: &OneFile<'_>, out: &mut Sink) {
         let is_foreign = |c: char| !c.is_ascii() && c != HOLE && invisible::name(c).is_none();
         let has_foreign = |part: Span| {
             let text = source.text(part.range());
-            let is_latin1 = source.encoding() == FileEncoding::Latin1
-                && FileEncoding::Latin1.encode(&text).is_some_and(|bytes| str::from_utf8(&bytes).is_err());
-            span.contains(part) && !is_latin1 && text.contains(is_foreign)
+            span.contains(part) && !text.contains(stand_in::is) && text.contains(is_foreign)
         };
         // In a script, other text may be between the parts of a value.
         if !value.spans().into_iter().any(has_foreign) {

@@ -9,7 +9,7 @@ use crate::base::diagnostic::mask::harmless::is_ordinary;
 use crate::base::diagnostic::mask::{is_configuration, merge, of_file, secrets, touching, unknown};
 use reading::hash::HashSet;
 use reading::source::FileEncoding;
-use reading::source::{File, FileId, Sources, path};
+use reading::source::{File, FileId, Sources, path, stand_in};
 
 /// Shorter words and numbers are in any message.
 const SHORTEST_SECRET: usize = 3;
@@ -97,7 +97,7 @@ impl FileWords {
     }
 
     fn read(&mut self, file: &File, doubts_values: bool) {
-        if file.encoding() == FileEncoding::Latin1 && !is_configuration(file) {
+        if file.encoding() == FileEncoding::InvalidUtf8 && !is_configuration(file) {
             return;
         }
         let text = file.as_str();
@@ -184,7 +184,7 @@ impl FileWords {
                 let is_of_login =
                     word.text.ends_with("LoginModule") || word.previous.ends_with("LoginModule");
                 if !is_key && !is_of_login {
-                    self.add_secret(word.text);
+                    self.add_secret(&stand_in::shown(word.text));
                 }
             }
         }
