@@ -207,9 +207,10 @@ proptest! {
 
     #[test]
     fn never_leaves_the_file(input in proptest::collection::vec(any::<u8>(), 0..200)) {
+        let length = Content::decode(&input).bytes().len();
         let found = parse_file(FILE, &input);
         for p in &found.properties {
-            prop_assert!(p.line.range().end <= input.len());
+            prop_assert!(p.line.range().end <= length);
             prop_assert!(p.line.contains(p.key.place()) && p.line.contains(p.value.place()));
         }
     }
