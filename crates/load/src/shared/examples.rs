@@ -10,18 +10,24 @@ use reading::source::{FileId, Files, Kind, path};
 pub(crate) fn example_of(files: &dyn Files, file: &str) -> Option<String> {
     let (folder, name) = (path::parent(file), path::file_name(file));
     let (stem, end) = name.rsplit_once('.').unwrap_or((name, ""));
+    let without_dot = name.trim_start_matches('.');
     let names = by_name::SAMPLE.iter().chain(&["default"]).flat_map(|word| {
         [
-            format!("{name}.{word}"),
-            format!("{word}.{}", name.trim_start_matches('.')),
-            format!("{stem}.{word}.{end}"),
-            format!("{name}-{word}"),
-            format!("{name}_{word}"),
-            format!("{}.{word}", name.trim_start_matches('.')),
-            format!("{stem}-{word}.{end}"),
+            [name, ".", word].concat(),
+            [word, ".", without_dot].concat(),
+            [stem, ".", word, ".", end].concat(),
+            [name, "-", word].concat(),
+            [name, "_", word].concat(),
+            [without_dot, ".", word].concat(),
+            [stem, "-", word, ".", end].concat(),
         ]
     });
-    names.into_iter().map(|name| path::join(folder, &name)).find(|name| files.kind(name) == Kind::File)
+    let names = Vec::from_iter(names);
+    // This is asked for each Compose project without `.env`, and nearly none has an example.
+    if files.lacks(folder, &Vec::from_iter(names.iter().map(String::as_str))) {
+        return None;
+    }
+    names.iter().map(|name| path::join(folder, name)).find(|name| files.kind(name) == Kind::File)
 }
 
 /// How a file is used, if it is the example that stands in for a missing `.env`.
