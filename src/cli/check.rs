@@ -282,6 +282,12 @@ pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
         String::from_utf8_lossy(&text).lines().for_each(note);
         return Outcome::Findings;
     }
+    for file in report.sources.ids().map(|file| report.sources.file(file)) {
+        if file.content().is_full_of_nuls() {
+            let problem = "contains NUL bytes; probably UTF-16 without a byte order mark";
+            note(&output::plain(&format!("kraftlint: {} {problem}", file.name())));
+        }
+    }
     let place = input.roots.join(", ");
     let called = if place == "." { "this folder" } else { &place };
     if !report.unread.is_empty() {

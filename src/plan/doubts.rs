@@ -12,7 +12,7 @@ use super::side::{Side, Snapshot};
 use engine::change::ClusterChange;
 use engine::cluster::inputs::File;
 use engine::cluster::{Model, Tool, deployer};
-use engine::diagnostic::{Code, mask};
+use engine::diagnostic::{Code, Severity, mask};
 use engine::kafka::setting::Origin;
 use engine::subject::Subject;
 use reading::hash::{HashMap, HashSet};
@@ -115,7 +115,8 @@ pub(super) fn about_brokers_elsewhere(change: &ClusterChange<'_>) -> Option<Stri
 
 /// A line for each thing that was not read, and is not the same in both revisions.
 pub(super) fn about_files<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> Vec<String> {
-    let (old, new) = (Unread::new(before), Unread::new(after));
+    let with_nuls = HashSet::from_iter(files_with_nuls(before).chain(files_with_nuls(after)));
+    let (old, new) = (Unread::new(before, &with_nuls), Unread::new(after, &with_nuls));
     let (mut earlier, later) = (old.changed(&new), new.changed(&old));
     earlier.retain(|what, _| !later.contains_key(what));
 
@@ -127,6 +128,14 @@ pub(super) fn about_files<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> Ve
     }
     lines.extend(after.model.applied.doubts.iter().cloned());
     lines
+}
+
+/// The files that are full of NUL bytes, and have a warning or an error.
+fn files_with_nuls<'r>(revision: &Snapshot<'r>) -> impl Iterator<Item = &'r str> {
+    let sources = revision.sources();
+    let findings = revision.report.diagnostics.iter().filter(|finding| finding.severity != Severity::Info);
+    let files = findings.map(move |finding| sources.file(finding.primary.span.file));
+    files.filter(|file| file.content().is_full_of_nuls()).map(|file| file.name())
 }
 
 /// A line for each new command with which a container deletes topics or records, unless KL974 reports it. Applying the
@@ -167,7 +176,7 @@ struct Thing<'r> {
 
 impl<'s, 'r> Unread<'s, 'r> {
     /// Leaves out what is unknown about a node, since its cluster lists that.
-    fn new(revision: &'s Snapshot<'r>) -> Unread<'s, 'r> {
+    fn new(revision: &'s Snapshot<'r>, with_nuls: &HashSet<&str>) -> Unread<'s, 'r> {
         let sources = revision.sources();
         let mut things = BTreeMap::new();
         for finding in revision.report.unread.iter().filter(|finding| finding.nodes.is_empty()) {
@@ -175,6 +184,12 @@ impl<'s, 'r> Unread<'s, 'r> {
             let files = revision.model.unread_inputs.get(&file).cloned();
             let thing = Thing { file: sources.name(file), message: &finding.message };
             things.insert(thing, files.unwrap_or_else(|| vec![File::of(sources, file)]));
+        }
+        for file in with_nuls.iter().filter_map(|name| sources.find(name)) {
+            if sources.file(file).content().is_full_of_nuls() {
+                let message = "it contains NUL bytes; probably UTF-16 without a byte order mark";
+                things.insert(Thing { file: sources.name(file), message }, vec![File::of(sources, file)]);
+            }
         }
         Unread { revision, things }
     }

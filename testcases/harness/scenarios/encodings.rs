@@ -28,6 +28,10 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("other encodings::a stray byte leaves the rest of a file UTF-8", stray_byte),
         trial("other encodings::an ellipsis of Windows-1252 is no line break", ellipsis),
         trial("other encodings::a plan compares the bytes of a value", changed_bytes),
+        trial("other encodings::a template keeps its mark", templates),
+        trial("other encodings::only Kafka's files with NUL bytes fail the run", nul_bytes),
+        trial("other encodings::a plan sees a change in a file with NUL bytes", plan_with_nul_bytes),
+        trial("other encodings::a JAAS file with a mark fails as in Java", jaas_files),
     ]
 }
 
@@ -152,5 +156,74 @@ fn secrets(c: &mut Complaints) {
             let out = run::run(folder.path(), &["--hints", "--format", format]).out;
             c.check(!out.replace(['\0', '\u{fffd}'], "").contains("e-4711"), || out);
         }
+    }
+}
+
+fn templates(c: &mut Complaints) {
+    const PLAY: &str = "- hosts: kafka\n  tasks:\n    - template: {src: server.properties.j2, dest: /etc/kafka/server.properties}\n";
+    let template = SERVER.replace("# für den Test\n", "").replace("node.id=1", "node.id={{ id }}");
+    let folder = scratch::new_folder();
+    run::write(folder.path(), "site.yml", PLAY);
+    run::write(folder.path(), "hosts.ini", "[kafka]\nelm1 id=1\n");
+
+    run::write(folder.path(), "server.properties.j2", with_mark(&template));
+    c.has(&run::run(folder.path(), &["check"]).out, &["error[KL004]", "byte order mark"]);
+
+    run::write(folder.path(), "server.properties.j2", utf16_with_mark(&template));
+    c.has(&run::run(folder.path(), &["--fix"]).out, &["error[KL001]", "this template is saved as UTF-16"]);
+    c.equal(
+        "bytes",
+        &utf16_with_mark(&template),
+        &fs::read(folder.path().join("server.properties.j2")).unwrap(),
+    );
+}
+
+fn nul_bytes(c: &mut Complaints) {
+    let files = [
+        ("app/messages_de.properties", "title=Der Vertrag tritt in Kraft\n", 0),
+        ("scripts/mqtt.sh", "echo start the MQTT broker\n", 0),
+        ("web/.env", "TITLE=Shop\n", 0),
+        ("up.sh", "docker compose -p shop up -d\n", 1),
+        ("app/producer.properties", "bootstrap.servers=elm1:9092\n", 1),
+    ];
+    for (name, text, code) in files {
+        let folder = scratch::new_folder();
+        run::write(folder.path(), "compose.yml", COMPOSE);
+        run::write(folder.path(), name, utf16(text));
+        let ran = run::run(folder.path(), &["check"]);
+        c.check(ran.code == code && ran.out.contains("NUL bytes") == (code == 1), || {
+            format!("{name}: {}", ran.out)
+        });
+    }
+}
+
+fn plan_with_nul_bytes(c: &mut Complaints) {
+    let folder = scratch::new_folder();
+    let compose = COMPOSE.replacen("volumes: [", "env_file: node.env\n    volumes: [", 1);
+    for (side, rack) in [("before", "KAFKA_BROKER_RACK=a\n"), ("after", "KAFKA_BROKER_RACK=b\n")] {
+        run::write(folder.path(), format!("{side}/compose.yml"), &compose);
+        run::write(folder.path(), format!("{side}/node.env"), utf16(rack));
+    }
+    let out = run::run(&folder.path().join("after"), &["changes", "--before", "../before"]).out;
+    c.has(&out, &["node.env: it contains NUL bytes"]);
+}
+
+fn jaas_files(c: &mut Complaints) {
+    const SECTION: &str =
+        "KafkaServer {\n  org.apache.kafka.common.security.plain.PlainLoginModule required;\n};\n";
+    const OTHER: &str = "Other {\n  com.example.LoginModule required;\n};\n";
+    let compose = COMPOSE.replacen("volumes: [", "volumes: ['./jaas.conf:/etc/kafka/jaas.conf', ", 1);
+    let files: [(&str, Save, bool); 4] = [
+        ("", with_mark, true),
+        ("// users\n", with_mark, true),
+        (OTHER, with_mark, false),
+        (OTHER, utf16_with_mark, true),
+    ];
+    for (start, save, fails) in files {
+        let folder = scratch::new_folder();
+        run::write(folder.path(), "compose.yml", &compose);
+        run::write(folder.path(), "jaas.conf", save(&format!("{start}{SECTION}")));
+        let out = run::run(folder.path(), &["check"]).out;
+        c.check(out.contains("error[KL860]") == fails, || format!("{start}: {out}"));
     }
 }

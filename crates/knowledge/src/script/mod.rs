@@ -473,6 +473,11 @@ pub fn text_of(file: FileId, source: &str) -> Text {
     Text::literal(body, Span::new(file, source.len() - body.len()..source.len()), SHELL)
 }
 
+/// The whole `source` of a template or a copied file: its byte order mark ends up in the result.
+pub fn text_with_mark(file: FileId, source: &str) -> Text {
+    Text::literal(source, Span::new(file, 0..source.len()), SHELL)
+}
+
 const SHELL: Encoding = Encoding { base: Base::Shell, dollar: false, properties: None };
 
 /// Parses a script that is inside another file, after that file's own layers.

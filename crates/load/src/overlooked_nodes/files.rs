@@ -10,7 +10,6 @@ use crate::shared::reader::has_any;
 use crate::shared::{signs, standalone};
 use crate::unread;
 use knowledge::image::samples::is_sample;
-use knowledge::kafka::mention::has_telltale_word;
 use reading::compose::Problem;
 use reading::properties;
 use reading::source::role_of;
@@ -37,22 +36,11 @@ pub(super) fn open_rest(reader: &mut Reader<'_>) {
     // No search finds a word in these files. KL001 names those that are among the sources.
     for name in reader.full_of_nuls.take() {
         if let Ok(content) = reader.content(&name)
-            && (by_name::is_env_file(&name)
-                || has_telltale_word(content.as_str())
-                || is_named_by_script(reader, &name))
             && !files.is_ignored(&name)
         {
             reader.sources.share(&name, content);
         }
     }
-}
-
-/// Whether a script or a makefile mentions the file, as in `. ./site.vars`.
-fn is_named_by_script(reader: &Reader<'_>, name: &str) -> bool {
-    let files = reader.sources.ids().map(|id| reader.sources.file(id));
-    files
-        .filter(|file| by_name::has_commands(file.name()) || by_name::is_script(file))
-        .any(|script| script.as_str().contains(path::file_name(name)))
 }
 
 fn may_have_settings(name: &str) -> bool {

@@ -286,6 +286,11 @@ impl File {
         self.rendering.as_deref()
     }
 
+    /// Returns `true` if a task of Ansible fills in this file.
+    pub fn is_ansible_template(&self) -> bool {
+        self.template.is_some()
+    }
+
     /// The parts that [`Sources::hide`] has marked.
     pub fn hidden(&self) -> &[Range<usize>] {
         &self.hidden

@@ -36,6 +36,10 @@ pub(super) const FOREIGN: Cause = Cause {
     what: "is not a description from kafka-topics, kafka-configs, kafka-metadata-quorum or kafka-features",
     help: "Move it out of this folder. `kraftlint state` prints the commands whose output can be read.",
 };
+pub(super) const NUL_BYTES: Cause = Cause {
+    what: "contains NUL bytes; probably UTF-16 without a byte order mark",
+    help: "Save it as UTF-8.",
+};
 pub(super) const CUT: Cause = Cause { what: "is truncated", help: "Save the whole output again." };
 pub(super) const ONLY_HEADING: Cause = Cause {
     what: "has a heading but no settings: the request was denied, or the output is truncated",

@@ -3,7 +3,7 @@
 
 use super::configs::{self, Section};
 use super::facts::State;
-use super::flaw::{self, CUT, EMPTY, FOREIGN};
+use super::flaw::{self, CUT, EMPTY, FOREIGN, NUL_BYTES};
 use super::line::Line;
 use super::{quorum, topics};
 use crate::hash::HashSet;
@@ -17,6 +17,10 @@ const MOST_OTHER_LINES: usize = 10_000;
 pub fn parse(sources: &Sources, files: &[FileId]) -> State {
     let mut state = State::default();
     for file in files {
+        if sources.file(*file).content().is_full_of_nuls() {
+            state.flaws.push(NUL_BYTES.at(Span::new(*file, 0..0)));
+            continue;
+        }
         let text = sources.file(*file).as_str();
         Output::new(Line { text, file: *file, start: 0 }, &mut state).read();
     }

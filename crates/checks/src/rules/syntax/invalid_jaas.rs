@@ -13,7 +13,7 @@ const HELP: &str = "Java cannot parse this JAAS configuration, and fails with \"
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for file in cx.sources.ids().filter(|file| !cx.sources.name(*file).ends_with(".md")) {
-        for finding in in_file(cx, file) {
+        for finding in byte_order_mark(cx, file).into_iter().chain(in_file(cx, file)) {
             let readers = cx.nodes_near(file).filter(|node| needs_file(cx, node, file));
             out.push(finding.harm(Damage::Stops(readers.map(|node| node.at).collect())));
         }
@@ -32,6 +32,39 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             out.extend(tool.process().and_then(|at| absent(cx, at, settings)));
         }
     }
+}
+
+/// Java reads a byte order mark as a letter. That is only harmless in UTF-8, as part of the name of an unused section.
+fn byte_order_mark(cx: &WholeRun<'_>, file: FileId) -> Option<Finding> {
+    const SECTIONS: [&str; 2] = ["KafkaServer", "KafkaClient"];
+    let source = cx.sources.file(file);
+    let content = source.content();
+    let is_own_file = ends_with_any(source.name(), &[".conf", ".config", ".jaas"]);
+    if content.mark_len() == 0 || !is_own_file || by_name::is_sample(source.name()) {
+        return None;
+    }
+
+    let body = content.body();
+    let is_for_kafka = body.split('{').any(|before| ends_with_any(before.trim_end(), &SECTIONS));
+    let first_word = body.split(|c: char| c.is_whitespace() || c == '{').next()?;
+    let is_unused_section =
+        first_word.starts_with(char::is_alphabetic) && !ends_with_any(first_word, &SECTIONS);
+    let is_utf16 = content.encoding().is_utf16();
+    if !is_for_kafka || is_unused_section && !is_utf16 {
+        return None;
+    }
+
+    let message = match is_utf16 {
+        true => "this JAAS file is saved as UTF-16",
+        false => "this JAAS file starts with a byte order mark",
+    };
+    let finding = Finding::new(Code::KL860, Span::new(file, 0..content.mark_len()), message)
+        .label("Java reads the mark as part of a section name")
+        .help(
+            "Java fails with \"Configuration Error\" or \"Could not find a … entry\". Save the file as UTF-8 \
+             without a byte order mark.",
+        );
+    Some(finding.key("sasl.jaas.config"))
 }
 
 /// Does the node take its logins from this file?

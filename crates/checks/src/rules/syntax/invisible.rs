@@ -74,7 +74,12 @@ pub(super) fn in_file(cx: &Context<'_>, document: &Document, by: RefusedBy) -> O
         }),
         _ => None,
     });
-    finding(&all.collect::<Vec<_>>(), by)
+    let mut finding = finding(&all.collect::<Vec<_>>(), by)?;
+    // UTF-16 cannot be read without its byte order mark.
+    if cx.sources.file(finding.primary.span.file).content().encoding().is_utf16() {
+        finding.fixes.clear();
+    }
+    Some(finding)
 }
 
 /// Does the `character` in a setting of a server's or client's file keep Kafka from starting?

@@ -196,7 +196,7 @@ impl Run<'_, '_, '_> {
             _ => return Some(Payload::Files(found)),
         };
         let file = self.repository.reader.open(name).ok()?;
-        let text = script::text_of(file, self.repository.reader.sources.file(file).as_str());
+        let text = script::text_with_mark(file, self.repository.reader.sources.file(file).as_str());
         let filled = match is_template {
             true => self.evaluate(host, context, |evaluator| evaluator.file(text.slice())),
             false => Some(Filled::verbatim(text.slice())),

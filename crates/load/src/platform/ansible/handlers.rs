@@ -39,7 +39,7 @@ impl Run<'_, '_, '_> {
                 (Some(filled.text.to_text()), digest((filled.text.as_str(), &filled.uncertain)))
             }
             Payload::Template(file, None) => {
-                let text = script::text_of(*file, reader.sources.file(*file).as_str());
+                let text = script::text_with_mark(*file, reader.sources.file(*file).as_str());
                 let content =
                     digest(Vec::from_iter(text.as_str().lines().filter(|line| !is_jinja_comment(line))));
                 (Some(text), content)

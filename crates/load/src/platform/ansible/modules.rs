@@ -192,7 +192,7 @@ impl Run<'_, '_, '_> {
                     return None;
                 }
 
-                let text = script::text_of(file, source.as_str());
+                let text = script::text_with_mark(file, source.as_str());
                 // A property file that is only copied is read where it is, together with the tasks that edit it.
                 if !is_template && name.ends_with(".properties") {
                     self.may_write(step, &path);

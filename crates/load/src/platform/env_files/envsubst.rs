@@ -31,7 +31,7 @@ pub(super) fn node(
         );
         files.push(file);
     }
-    let text = script::text_of(template, reader.sources.file(template).as_str());
+    let text = script::text_with_mark(template, reader.sources.file(template).as_str());
     let mut parsed = Some(properties::parse_text(text.slice())).filter(owner::is_server)?;
     for line in parsed.properties.iter_mut().filter(|line| line.value.as_str().contains('$')) {
         line.value = interpolate(line.value.slice(), &|name| lookup(&variables, name), Unset::Hole).text;

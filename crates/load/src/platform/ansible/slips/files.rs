@@ -13,7 +13,10 @@ pub(in super::super) fn of_inventory(reader: &mut Reader<'_>, found: &Found) -> 
     let file = found.sign.file;
     let source = reader.sources.file(file);
     let is_template = signs::lines(source.bytes()).any(|line| line.text.starts_with(['{', '%', '$']));
-    if is_template || by_name::is_sample(source.name()) {
+    if is_template
+        || by_name::is_sample(source.name())
+        || !found.is_yaml && source.content().is_full_of_nuls()
+    {
         return Vec::new();
     }
 
