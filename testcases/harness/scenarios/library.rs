@@ -34,7 +34,8 @@ const TASKS: [(&str, fn(&mut Complaints)); 11] = [
 /// A node that has no problem.
 const NODE: &str = "process.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@localhost:9093\n\
                     listeners=PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093\n\
-                    controller.listener.names=CONTROLLER\nlog.dirs=/data\noffsets.topic.replication.factor=1\n";
+                    controller.listener.names=CONTROLLER\nlog.dirs=/data\noffsets.topic.replication.factor=1\n\
+                    transaction.state.log.replication.factor=1\ntransaction.state.log.min.isr=1\n";
 
 pub(super) fn trials() -> Vec<Trial> {
     vec![
@@ -106,7 +107,7 @@ fn checks_text_in_memory(c: &mut Complaints) {
     for report in [lint_typo(&Settings::new()), lint(&OneFile(with_typo()), &Settings::new())] {
         let span = find(&report, "unknown-key").unwrap().primary.span;
         let file = report.sources.file(span.file);
-        c.equal("the place", &("server.properties", 8), &(file.name(), file.position(span.start).0));
+        c.equal("the place", &("server.properties", 10), &(file.name(), file.position(span.start).0));
     }
 }
 
@@ -162,7 +163,7 @@ fn writes_report(c: &mut Complaints) {
     let mut out = Vec::new();
     let options = Options { width: 200, ..Default::default() };
     output::write(&lint_typo(&Settings::new()), Format::Concise, &options, &mut out).unwrap();
-    c.has(&String::from_utf8(out).unwrap(), &["server.properties:8:1", "num.partitons"]);
+    c.has(&String::from_utf8(out).unwrap(), &["server.properties:10:1", "num.partitons"]);
 }
 
 fn applies_fixes(c: &mut Complaints) {
@@ -177,7 +178,8 @@ fn compares_releases(c: &mut Complaints) {
     let files = files("server.properties", &format!("{NODE}offsets.commit.required.acks=-1\n"));
     let settings = Settings { kafka_version: Some(VersionSet::parse("3.9.1")), ..Settings::new() };
     let result = upgrade::compare(&files, &[".".to_owned()], &settings, VersionSet::parse("4.0.0"));
-    c.equal("the lost settings", &1, &result.count(upgrade::Kind::Lost));
+    let found = Vec::from_iter(result.findings.iter().map(|(_, finding)| finding.code));
+    c.check(found.contains(&Code::KL502), || format!("the key is not reported: {found:?}"));
 }
 
 fn gets_page(c: &mut Complaints) {

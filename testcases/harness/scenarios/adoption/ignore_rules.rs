@@ -153,7 +153,8 @@ fn still_read(c: &mut Complaints) {
 fn proves_nothing(c: &mut Complaints) {
     let user = User::new("proves-nothing");
     run::write(&user.home, ".config/git/ignore", "build/\n*.env\n*.local.*\n");
-    let kafka = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n    env_file: kafak.env\n";
+    let kafka = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n    env_file: kafak.env\n    \
+                 environment: {KAFKA_PROCESS_ROLES: broker}\n";
     for (file, text) in [
         ("app/package.json", "{}\n"),
         ("app/build/compose.yml", kafka),
