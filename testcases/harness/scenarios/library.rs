@@ -12,6 +12,7 @@ use kraftlint::source::{Candidate, Files, Kind, MemoryFiles, ReadError, Role};
 use kraftlint::{cli, fix, pages, upgrade};
 use libtest_mimic::Trial;
 
+use crate::harness::support::folders::empty;
 use crate::harness::support::{Complaints, run, trial};
 
 const GUIDE: &str = include_str!("../../../docs/src/library.md");
@@ -189,7 +190,7 @@ fn gets_page(c: &mut Complaints) {
 /// `cli::main` reads the arguments of its process, so this runs the program, whose `main` only calls it.
 fn runs_command_line(c: &mut Complaints) {
     let _: fn() -> ExitCode = cli::main;
-    let ran = run::run(&std::env::temp_dir(), &["explain", "KL101"]);
+    let ran = run::run(&empty("library"), &["explain", "KL101"]);
     c.has(&ran.out, &["duplicate-node-id"]);
 }
 

@@ -332,7 +332,7 @@ impl<'r, 'a> Repository<'r, 'a> {
                     Value::Unknown
                         if !file.contains("templates/") && !text.starts_with(b"$ANSIBLE_VAULT") =>
                     {
-                        let words = signs::lines(&text).flat_map(|line| line.text.split(AROUND_NAMES));
+                        let words = signs::lines(text).flat_map(|line| line.text.split(AROUND_NAMES));
                         roles.extend(words.filter(|word| !word.is_empty()).map(str::to_owned));
                         files.clone_from(&roles);
                     }
