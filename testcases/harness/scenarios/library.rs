@@ -13,12 +13,12 @@ use kraftlint::{cli, fix, pages, upgrade};
 use libtest_mimic::Trial;
 
 use crate::harness::support::folders::empty;
-use crate::harness::support::{Complaints, run, trial};
+use crate::harness::support::{Complaints, Test, run, trial};
 
 const GUIDE: &str = include_str!("../../../docs/src/library.md");
 
 /// Each row of the guide's table, with a check that does the task.
-const TASKS: [(&str, fn(&mut Complaints)); 11] = [
+const TASKS: [(&str, Test); 11] = [
     ("Check text that is not on disk", checks_text_in_memory),
     ("Set options", sets_options),
     ("Get the effective settings of each node", gets_effective_settings),

@@ -37,7 +37,7 @@ pub(crate) const CHECKS: &[Check] = &[
     file(dropped_line_break::check, &[KL012]),
     file(wrapped_list::check, &[KL012]),
     run(program_yaml::check, &[KL002]),
-    run(slips::check, &[KL002, KL003, KL008, KL022, KL675]),
+    run(slips::check, &[KL001, KL002, KL003, KL008, KL022, KL675]),
     node(unjoined_list::check, &[KL014]),
     run(invisible::check, &[KL004]),
     run(unset_variable::hyphens, &[KL008]),
