@@ -149,7 +149,7 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
     let (help, parts) = help::print(cx, &finding);
 
     let blamed = blamed::print(cx, &finding);
-    let has_no_owner = is_about_copied_unit(cx, &finding);
+    let has_no_owner = is_about_copied_unit(cx, &finding) || is_about_encoding_of_own_file(cx, &finding);
     let nodes = Vec::from_iter(finding.nodes.iter().filter_map(|at| cx.model.node(*at)));
     let mut workloads = Vec::new();
     if nodes.iter().any(|node| cx.model.is_numbered(node)) {
@@ -218,4 +218,12 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
         },
         deletion: finding.deletion,
     }
+}
+
+/// Baselines know the KL001 of a compose file that is not UTF-8 without the nodes that this file defines.
+fn is_about_encoding_of_own_file(cx: &Context<'_>, finding: &Finding) -> bool {
+    let file = finding.primary.span.file;
+    finding.code == Code::KL001
+        && cx.sources.file(file).content().first_invalid().is_some()
+        && finding.nodes.iter().filter_map(|at| cx.model.node(*at)).all(|node| node.anchor.file == file)
 }
