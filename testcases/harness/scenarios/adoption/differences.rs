@@ -162,8 +162,8 @@ fn places(c: &mut Complaints) {
 
 fn binary_file(c: &mut Complaints) {
     let system = System::new("compose", "binary");
-    run::write(&system.folder, "before/tls/trust.jks", b"\xfe\xed\n#1");
-    run::write(&system.folder, "after/tls/trust.jks", b"\xfe\xed\n#1");
+    run::write(&system.folder, "before/tls/trust.jks", b"\xfe\xed\xfe\xed\0\0\0\x02\n#1");
+    run::write(&system.folder, "after/tls/trust.jks", b"\xfe\xed\xfe\xed\0\0\0\x02\n#1");
     fs::rename(system.folder.join("after/tls"), system.folder.join("after/keys")).unwrap();
     system.replace("compose.yml", "./tls:/etc", "./keys:/etc");
     system.replace("compose.yml", "./tls:/out", "./keys:/out");
@@ -171,7 +171,7 @@ fn binary_file(c: &mut Complaints) {
     let changes = system.plan()["clusters"][0]["changes"].clone();
     c.equal("moved", &json!(["service definition", null]), &json!([changes[0]["key"], changes[1]]));
 
-    run::write(&system.folder, "after/keys/trust.jks", b"\xfe\xed\n#2");
+    run::write(&system.folder, "after/keys/trust.jks", b"\xfe\xed\xfe\xed\0\0\0\x02\n#2");
     c.has(&system.output("text"), &["mount /etc/tls/trust.jks: changed (after/keys/trust.jks)"]);
 }
 
