@@ -3,7 +3,7 @@
 use gen_lsp_types::{Position, Range};
 use serde_json::Value;
 
-use reading::source::{File, Sources, Span};
+use reading::source::{File, Sources, Span, stand_in};
 
 /// What an editor counts in a line.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -33,6 +33,8 @@ impl Encoding {
     }
 
     fn width(self, c: char) -> usize {
+        // The editor shows a byte that is not UTF-8 as one ordinary letter.
+        let c = stand_in::letter(c);
         match self {
             Encoding::Utf8 => c.len_utf8(),
             Encoding::Utf16 => c.len_utf16(),
