@@ -12,6 +12,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("stored files: baseline of 587c21a", |c| released_baseline(c, "587c21a")),
     ("stored files: baseline of 01158a4 for overlays", |c| baseline_for_overlays(c, "01158a4")),
     ("stored files: baseline of 2444b96 for overlays", |c| baseline_for_overlays(c, "2444b96")),
+    ("stored files: baseline of 2444b96 for UTF-16 without a mark", baseline_for_unmarked_utf16),
     ("stored files: deletions of d0a51bf", |c| released_deletions(c, "d0a51bf")),
     ("stored files: deletions of 587c21a", |c| released_deletions(c, "587c21a")),
     ("stored files: the deletion of one stage accepts no other", deletion_of_one_stage),
@@ -87,6 +88,29 @@ fn baseline_for_overlays(c: &mut Complaints, release: &str) {
 
     for verb in ["prune", "update"] {
         run::write(&folder, BASELINE, fs::read(stored(release).join("overlays-baseline.json")).unwrap());
+        c.equal("as it was written", &"", &told(&folder, &KNOWN).as_str());
+        write_baseline(&folder, verb);
+        c.equal(&format!("after {verb}"), &"", &told(&folder, &KNOWN).as_str());
+    }
+}
+
+/// Release 2444b96 wrote these entries. It decoded such files, and reported them under the rule for their kind.
+fn baseline_for_unmarked_utf16(c: &mut Complaints) {
+    const WRITTEN: &str = r#"{"version": 1, "findings": [
+        {"code":"KL001","file":"server.properties","node":"server","nodes":["server"],"severity":"error","fingerprint":"360c7052a112bc74"},
+        {"code":"KL016","file":"setup.sh","severity":"error","fingerprint":"58a6e0001deb2eef"}
+    ]}"#;
+    let folder = repository("unmarked-utf16");
+    for (file, text) in [
+        ("server.properties", "process.roles=broker,controller\nnode.id=1\n"),
+        ("setup.sh", "#!/bin/sh\nkafka-server-start.sh server.properties\n"),
+    ] {
+        run::write(&folder, file, Vec::from_iter(text.encode_utf16().flat_map(u16::to_le_bytes)));
+    }
+    c.has(&told(&folder, &[]), &["KL001"]);
+
+    for verb in ["prune", "update"] {
+        run::write(&folder, BASELINE, WRITTEN);
         c.equal("as it was written", &"", &told(&folder, &KNOWN).as_str());
         write_baseline(&folder, verb);
         c.equal(&format!("after {verb}"), &"", &told(&folder, &KNOWN).as_str());

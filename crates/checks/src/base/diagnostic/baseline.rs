@@ -42,6 +42,8 @@ pub struct Baseline {
     known: BTreeMap<u64, Known>,
     /// Former fingerprints of findings, with their current ones. Not written to the file.
     former: HashMap<u64, Vec<u64>>,
+    /// The fingerprint of the finding for each file that is full of NUL bytes. Not written to the file.
+    files_with_nuls: HashMap<String, u64>,
     /// The fingerprint of the entry for each topic or client.
     by_party: HashMap<PartyKey, u64>,
     /// The stages of all entries about one subject. If the fault of dev is fixed, that of prod gets its fingerprint.
@@ -113,6 +115,13 @@ impl Known {
     fn subject(&self) -> Subject {
         let Known { code, file, node, key, .. } = self.clone();
         Subject { code, file, node, key, parties: &self.topics | &self.clients }
+    }
+
+    /// Returns `true` if the entry says that no program can use its file. One for UTF-16 without a byte order mark has any of
+    /// these rules, depending on the kind of file.
+    fn is_about_unusable_file(&self) -> bool {
+        let rules = [Code::KL001, Code::KL002, Code::KL016, Code::KL022];
+        self.key.is_none() && rules.iter().any(|rule| self.code == rule.id())
     }
 
     fn names(&self, party: &Party) -> bool {
@@ -294,6 +303,7 @@ impl Baseline {
             for former in d.identity.former_fingerprint.into_iter().chain(d.identity.split_from) {
                 baseline.former.entry(former).or_default().push(d.fingerprint);
             }
+            baseline.files_with_nuls.extend(d.identity.file_with_nuls.clone().zip(Some(d.fingerprint)));
             for party in &d.parties.all {
                 baseline.masked_topics.extend(party.unmasked_name.clone().zip(Some(party.name.clone())));
             }
@@ -325,6 +335,12 @@ impl Baseline {
     pub(crate) fn has(&self, finding: &Diagnostic) -> bool {
         let parties = &finding.parties.all;
         if !parties.is_empty() && parties.iter().all(|party| self.has_party(finding, party)) {
+            return true;
+        }
+
+        if let Some(file) = &finding.identity.file_with_nuls
+            && self.known.values().any(|entry| entry.file == *file && entry.is_about_unusable_file())
+        {
             return true;
         }
 
@@ -431,7 +447,8 @@ impl Baseline {
             }
 
             // A former fingerprint is replaced, because it may depend on part of a secret.
-            let successors = found.former.get(fingerprint).into_iter().flatten();
+            let for_nuls = found.files_with_nuls.get(&entry.file).filter(|_| entry.is_about_unusable_file());
+            let successors = found.former.get(fingerprint).into_iter().flatten().chain(for_nuls);
             let mut successors =
                 Vec::from_iter(successors.filter_map(|now| Some((*now, found.known.get(now)?.clone()))));
             successors.retain(|(_, new)| {
