@@ -117,6 +117,7 @@ pub fn says_kafka(text: &str) -> bool {
 /// Returns `true` if `text` names Kafka or one of its central settings. NUL bytes between the letters are skipped.
 pub fn has_telltale_word(text: &str) -> bool {
     const WORDS: &str = "kafka confluentinc process.roles process_roles node.id broker.id broker.rack listeners= \
+        listener.name plaintext:// \
         controller.quorum log.dirs bootstrap.servers bootstrap-server bootstrap_servers .bytes max.request.size sasl.";
     let text = text.replace('\0', "").to_ascii_lowercase();
     WORDS.split(' ').any(|word| text.contains(word))

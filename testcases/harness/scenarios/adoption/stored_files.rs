@@ -13,6 +13,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("stored files: baseline of 01158a4 for overlays", |c| baseline_for_overlays(c, "01158a4")),
     ("stored files: baseline of 2444b96 for overlays", |c| baseline_for_overlays(c, "2444b96")),
     ("stored files: baseline of 2444b96 for UTF-16 without a mark", baseline_for_unmarked_utf16),
+    ("stored files: baseline of 2444b96 for Latin-1 with an override file", baseline_for_latin1),
     ("stored files: deletions of d0a51bf", |c| released_deletions(c, "d0a51bf")),
     ("stored files: deletions of 587c21a", |c| released_deletions(c, "587c21a")),
     ("stored files: the deletion of one stage accepts no other", deletion_of_one_stage),
@@ -115,6 +116,22 @@ fn baseline_for_unmarked_utf16(c: &mut Complaints) {
         write_baseline(&folder, verb);
         c.equal(&format!("after {verb}"), &"", &told(&folder, &KNOWN).as_str());
     }
+}
+
+/// Release 2444b96 did not read such a file, so its entry names the node of the override file.
+fn baseline_for_latin1(c: &mut Complaints) {
+    const WRITTEN: &str = r#"{"version": 1, "findings": [
+        {"code":"KL001","file":"compose.yml","node":"kafka","nodes":["kafka"],"stages":[],"severity":"error","fingerprint":"eee436bacf9cdf89"}
+    ]}"#;
+    let folder = repository("latin1");
+    run::write(&folder, "compose.yml", b"# K\xf6ln\nservices:\n  kafka:\n    hostname: kafka\n");
+    run::write(&folder, "compose.override.yml", "services:\n  kafka:\n    image: apache/kafka:4.1.0\n");
+    c.has(&told(&folder, &[]), &["KL001"]);
+
+    run::write(&folder, BASELINE, WRITTEN);
+    c.lacks(&told(&folder, &KNOWN), &["KL001"]);
+    write_baseline(&folder, "prune");
+    c.lacks(&told(&folder, &KNOWN), &["KL001"]);
 }
 
 /// What a run reports if all files of the project go, and the change adds these `lines` to the list.

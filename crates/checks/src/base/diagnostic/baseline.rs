@@ -42,8 +42,8 @@ pub struct Baseline {
     known: BTreeMap<u64, Known>,
     /// Former fingerprints of findings, with their current ones. Not written to the file.
     former: HashMap<u64, Vec<u64>>,
-    /// The fingerprint of the finding for each file that is full of NUL bytes. Not written to the file.
-    files_with_nuls: HashMap<String, u64>,
+    /// The fingerprint of the finding for each file that no program can decode. Not written to the file.
+    misencoded_files: HashMap<String, u64>,
     /// The fingerprint of the entry for each topic or client.
     by_party: HashMap<PartyKey, u64>,
     /// The stages of all entries about one subject. If the fault of dev is fixed, that of prod gets its fingerprint.
@@ -303,7 +303,7 @@ impl Baseline {
             for former in d.identity.former_fingerprint.into_iter().chain(d.identity.split_from) {
                 baseline.former.entry(former).or_default().push(d.fingerprint);
             }
-            baseline.files_with_nuls.extend(d.identity.file_with_nuls.clone().zip(Some(d.fingerprint)));
+            baseline.misencoded_files.extend(d.identity.misencoded_file.clone().zip(Some(d.fingerprint)));
             for party in &d.parties.all {
                 baseline.masked_topics.extend(party.unmasked_name.clone().zip(Some(party.name.clone())));
             }
@@ -338,7 +338,7 @@ impl Baseline {
             return true;
         }
 
-        if let Some(file) = &finding.identity.file_with_nuls
+        if let Some(file) = &finding.identity.misencoded_file
             && self.known.values().any(|entry| entry.file == *file && entry.is_about_unusable_file())
         {
             return true;
@@ -447,8 +447,9 @@ impl Baseline {
             }
 
             // A former fingerprint is replaced, because it may depend on part of a secret.
-            let for_nuls = found.files_with_nuls.get(&entry.file).filter(|_| entry.is_about_unusable_file());
-            let successors = found.former.get(fingerprint).into_iter().flatten().chain(for_nuls);
+            let for_encoding =
+                found.misencoded_files.get(&entry.file).filter(|_| entry.is_about_unusable_file());
+            let successors = found.former.get(fingerprint).into_iter().flatten().chain(for_encoding);
             let mut successors =
                 Vec::from_iter(successors.filter_map(|now| Some((*now, found.known.get(now)?.clone()))));
             successors.retain(|(_, new)| {

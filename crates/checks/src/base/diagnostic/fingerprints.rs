@@ -42,8 +42,9 @@ impl Fingerprints {
     /// Gives `d` the fingerprints that it has with this `path_base`.
     pub(crate) fn number(&mut self, d: &mut Diagnostic, sources: &Sources, path_base: &PathBase) {
         let path = path(d, sources, path_base);
-        if d.code == Code::KL001 && sources.file(d.found_at().file).content().is_full_of_nuls() {
-            d.identity.file_with_nuls = Some(path.to_string());
+        let content = sources.file(d.found_at().file).content();
+        if d.code == Code::KL001 && (content.is_full_of_nuls() || content.first_invalid().is_some()) {
+            d.identity.misencoded_file = Some(path.to_string());
         }
         if let Some(key) = &d.identity.former_key {
             let base = fingerprint(d.rule(), &path, d.owner(), std::slice::from_ref(key));

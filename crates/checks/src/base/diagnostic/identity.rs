@@ -40,8 +40,8 @@ pub(crate) struct BaselineIdentity {
     pub(crate) not_in_old_baselines: Vec<String>,
     /// Entries without an effect have this finding as a hint, although it may be a warning.
     pub(crate) is_hint_in_old_baselines: bool,
-    /// For KL001 about a file that is full of NUL bytes: its path. Older entries have this fault under other rules and owners.
-    pub(crate) file_with_nuls: Option<String>,
+    /// For KL001 about a file that is not UTF-8, or is full of NUL bytes: its path. Older entries have this fault under other rules and owners.
+    pub(crate) misencoded_file: Option<String>,
 }
 
 impl BaselineIdentity {

@@ -64,7 +64,8 @@ fn byte_order_mark(cx: &WholeRun<'_>, file: FileId) -> Option<Finding> {
             "Java fails with \"Configuration Error\" or \"Could not find a … entry\". Save the file as UTF-8 \
              without a byte order mark.",
         );
-    Some(finding.key("sasl.jaas.config"))
+    // With a key, it would take the fingerprint of a syntax error further down.
+    Some(finding)
 }
 
 /// Does the node take its logins from this file?

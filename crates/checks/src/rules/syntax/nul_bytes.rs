@@ -4,6 +4,7 @@ use std::cell::LazyCell;
 
 use crate::base::prelude::*;
 use knowledge::kafka::mention::{has_telltale_word, says_kafka};
+use reading::jinja;
 use reading::source::{File, Role, role_of};
 
 /// Names each such file, unless a finding in `out` already does. Those that have nothing to do with Kafka only get a hint.
@@ -12,7 +13,7 @@ pub(super) fn find(cx: &WholeRun<'_>, out: &mut Sink) {
     for id in cx.sources.ids() {
         let file = cx.sources.file(id);
         let is_named = || out.iter().any(|finding| finding.primary.span.file == id);
-        let (message, help) = if file.is_ansible_template() && file.content().encoding().is_utf16() {
+        let (message, help) = if is_template_in_utf16(file) {
             (
                 "this template is saved as UTF-16",
                 "Ansible copies it without filling it in, and Kafka cannot read the result. Save it as UTF-8.",
@@ -36,9 +37,16 @@ pub(super) fn find(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
+/// A template without placeholders, such as the XML of a Windows task, may be meant to stay UTF-16.
+fn is_template_in_utf16(file: &File) -> bool {
+    file.is_ansible_template()
+        && file.content().encoding().is_utf16()
+        && (jinja::has_tags(file.as_str()) || has_telltale_word(file.as_str()))
+}
+
 fn is_kafka_configuration(file: &File) -> bool {
-    let is_filled = file.is_ansible_template() && file.content().encoding().is_utf16();
-    (is_filled || matches!(role_of(file.name()), Some(Role::Properties | Role::Yaml | Role::Script)))
+    (is_template_in_utf16(file)
+        || matches!(role_of(file.name()), Some(Role::Properties | Role::Yaml | Role::Script)))
         && !by_name::is_sample(file.name().trim_end_matches(".j2"))
         && has_telltale_word(file.as_str())
 }
@@ -88,12 +96,13 @@ impl<'s> KafkaFiles<'s> {
                 .folders
                 .iter()
                 .any(|folder| path::upwards(folder).any(|above| above == path::parent(name)));
+        let is_prose = matches!(by_name::extension(name), "txt" | "md" | "log");
         let is_inventory = name.split('/').any(|part| starts_with_any(part, &["inventor", "hosts"]));
 
         is_about_kafka(file)
             || names_of(file).any(|name| self.words.contains(name))
             || words_of(file).iter().any(|word| self.names.contains(word.as_str()))
-            || is_beside && (by_name::is_env_file(name) || contains_any(&text, &DEPLOYING))
+            || is_beside && (by_name::is_env_file(name) || !is_prose && contains_any(&text, &DEPLOYING))
             || builds_client
             || is_inventory
             || name.split('/').any(|part| matches!(part, "group_vars" | "host_vars"))
