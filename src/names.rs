@@ -15,6 +15,9 @@ use reading::source::{FileId, Span, path};
 /// What a cluster is called in a report if its nodes share no folder.
 const UNNAMED: &str = "cluster";
 
+/// How the pods of Bitnami's chart begin if their release has no known name.
+pub(crate) const UNNAMED_RELEASE: &str = "release-name-kafka-";
+
 /// What stands for the name of a cluster that has no nodes.
 pub(crate) const OTHER_CLIENTS: &str = "clients that could not be matched to a cluster";
 
@@ -103,7 +106,7 @@ impl<'r> ClusterNames<'r> {
 
     /// `source-1 to source-3 in compose.yml`, for a cluster whose short name is only a line of that file.
     pub(crate) fn by_nodes(&self, cluster: &Cluster) -> Option<String> {
-        let first = *places(cluster).first()?;
+        let first = *places(cluster).first().filter(|_| cluster.has_named_nodes)?;
         let file = self.file(first);
         if self.of(cluster) != format!("{file}:{}", self.report.sources.line(first).1 + 1) {
             return None;
@@ -274,6 +277,17 @@ impl<'r> Names<'r> {
         Names(names)
     }
 
+    /// The same for a summary, which has no source lines to explain a name that is in no file.
+    pub(crate) fn for_summary(cluster: &'r Cluster) -> Names<'r> {
+        let mut names = Names::of(cluster);
+        for node in &cluster.nodes {
+            if let Some(better) = instead_of_made_up(names.get(&node.name), node, cluster) {
+                names.0.insert(&node.name, better);
+            }
+        }
+        names
+    }
+
     pub(crate) fn get<'a>(&'a self, name: &'a str) -> &'a str {
         self.0.get(name).map_or(name, String::as_str)
     }
@@ -304,6 +318,20 @@ impl<'r> Names<'r> {
     }
 }
 
+/// Returns another name for `node` if kraftlint has made up its `short` one.
+fn instead_of_made_up(short: &str, node: &Node, cluster: &Cluster) -> Option<String> {
+    // The files do not show the name of the Helm release.
+    if let Some(pod) = short.strip_prefix(UNNAMED_RELEASE) {
+        return Some(pod.to_owned());
+    }
+    // A host that only differs in its variables is called after its id.
+    let is_in_files = own_name(&node.name) == short
+        || cluster.inventory.is_some()
+        || node.files.iter().any(|file| file.contains(short));
+    let id = node.id?;
+    (short == format!("node{id}") && !is_in_files).then(|| format!("node {id}"))
+}
+
 /// Without its extension, the path of a client's file would look like a folder.
 fn extension<'r>(client: &'r Client, short: &str) -> &'r str {
     let mut ends = client
@@ -324,22 +352,22 @@ pub(crate) fn own_name(name: &str) -> &str {
 fn of_nodes(nodes: &[Node]) -> Vec<String> {
     let own = Vec::from_iter(nodes.iter().map(|node| own_name(&node.name).to_owned()));
     let folders = middles(&Vec::from_iter(nodes.iter().map(|node| path::parent(&node.name))));
-    // If only some nodes share a folder, it says something about them, such as their stage. And `server` says less than `vm2/server`.
+    // If only some nodes share a folder, it says something about them, such as their stage. And `server` says less than `vm2`.
     let folder_count = HashSet::from_iter(&folders).len();
     let are_numbered = own.iter().all(|name| name.contains(|c: char| c.is_ascii_digit()));
     if are_good(&own) && (folder_count == 1 || folder_count == nodes.len() && are_numbered) {
         return own;
     }
 
-    let both = Vec::from_iter(folders.iter().zip(&own).map(|(folder, own)| path::child(folder, own)));
-    let has_one_name = own.windows(2).all(|pair| pair.first() == pair.last());
-    if has_one_name && are_good(&folders) {
+    if are_good(&folders) {
         return folders;
     }
+    let both = Vec::from_iter(folders.iter().zip(&own).map(|(folder, own)| path::child(folder, own)));
     if are_good(&both) {
         return both;
     }
 
+    let has_one_name = own.windows(2).all(|pair| pair.first() == pair.last());
     let files = differences(&Vec::from_iter(nodes.iter().map(file_of)));
     if has_one_name && are_good(&files) {
         return files;
@@ -415,7 +443,7 @@ mod tests {
     #[test]
     fn a_node_is_called_after_what_tells_it_apart() {
         assert_eq!(nodes(&["prod/a/mq1", "prod/compose.yml:mq2"]), "mq1 mq2");
-        assert_eq!(nodes(&["prod/vm1/kafka", "prod/vm2/server"]), "vm1/kafka vm2/server");
+        assert_eq!(nodes(&["prod/vm1/kafka", "prod/vm2/server"]), "vm1 vm2");
         assert_eq!(nodes(&["live/mq4", "test/mq1", "test/mq2"]), "live/mq4 test/mq1 test/mq2");
         assert_eq!(nodes(&["prod/vm1/kafka", "prod/vm2/kafka"]), "vm1 vm2");
         assert_eq!(nodes(&["vm1/config/server", "vm2/config/server"]), "vm1 vm2");

@@ -130,7 +130,6 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
             let run = output::Run {
                 fixed: args.fix.then_some(fixed),
                 has_output_file: args.output_file.is_some(),
-                is_strict: input.settings.strict,
                 tolerates_warnings: input
                     .settings
                     .with_nested()

@@ -7,7 +7,7 @@ use std::io;
 
 use super::full::sections::{Fault, by_place};
 use super::steps::{as_html, how_to_accept};
-use super::summary::{Depth, NOT_CHECKED, Summary};
+use super::summary::{Depth, Findings, NOT_CHECKED, Reader, Summary};
 use super::{Views, count, noun, plain};
 use crate::invocation::Invocation;
 use crate::names::Names;
@@ -32,13 +32,13 @@ pub(super) fn write(report: &Report, invocation: &Invocation, out: &mut dyn io::
     let sections = [Severity::Error, Severity::Warning, Severity::Info].map(|s| (s, with(s).count()));
     let counts: Vec<String> =
         sections.iter().filter(|(_, n)| *n > 0).map(|(s, n)| count(*n, noun(*s))).collect();
-    let summary = Summary::of(report, Depth::Glance, Some(Severity::Info));
+    let summary = Summary::of(report, Reader::new(Depth::Glance, Findings::Nearby));
     let accept = how_to_accept(&report.diagnostics, &report.sources, invocation).map(|how| inline(&how));
     let tail = [
         Some(inline(&summary.totals.scope())),
         summary.totals.not_shown(),
         accept,
-        summary.totals.caveat().map(str::to_owned),
+        summary.totals.incomplete(),
     ];
     let tail = Vec::from_iter(tail.into_iter().flatten()).join(" ");
 
@@ -81,7 +81,7 @@ pub(super) fn write(report: &Report, invocation: &Invocation, out: &mut dyn io::
     writeln!(out, "{text}\n{tail}")
 }
 
-/// A list of the clusters with their rows, and then the notes.
+/// A list of the clusters with their rows, and then the entries.
 fn checklists(summary: &Summary<'_>) -> Vec<String> {
     let cut = |text: &str| String::from_iter(text.chars().take(LONGEST_LINE));
     let mut lines = Vec::from_iter(summary.clusters.first().map(|_| String::new()));
@@ -94,7 +94,7 @@ fn checklists(summary: &Summary<'_>) -> Vec<String> {
                 "  - **{}** {}{colon}{}",
                 row.grade.sign(true),
                 row.title,
-                inline(&cut(&row.with_rules()))
+                inline(&cut(&row.in_full()))
             ));
         }
     }
@@ -102,16 +102,15 @@ fn checklists(summary: &Summary<'_>) -> Vec<String> {
         summary
             .rest
             .iter()
-            .map(|row| format!("- **{}** {}", row.grade.sign(true), inline(&cut(&row.with_rules())))),
+            .map(|row| format!("- **{}** {}", row.grade.sign(true), inline(&cut(&row.in_full())))),
     );
 
-    let notes = &summary.notes;
-    if !notes.all().is_empty() {
+    if !summary.entries.is_empty() {
         lines.push(format!("\n#### {NOT_CHECKED}\n"));
-        lines.extend(
-            notes.items(notes.all()).iter().map(|(title, text)| format!("- {title} {}", inline(&cut(text)))),
-        );
-        lines.extend(notes.afterword(notes.all()).iter().map(|sentence| format!("\n{}", inline(sentence))));
+    }
+    for entry in &summary.entries {
+        lines.push(format!("- **{}** {}", entry.title, inline(&cut(&entry.text))));
+        lines.push(format!("  - {}", inline(&cut(&entry.help()))));
     }
     lines
 }

@@ -48,6 +48,13 @@ impl Screen {
         }
     }
 
+    /// A paragraph whose lines after the first begin with `margin`.
+    pub(super) fn hanging(&mut self, margin: &str, text: &str) {
+        for (i, line) in wrap(text, self.width - margin.len()).enumerate() {
+            self.text.extend([if i == 0 { "" } else { margin }, &line, "\n"]);
+        }
+    }
+
     /// `text` in `style`, if the reader sees colours.
     pub(super) fn painted(&self, style: &str, text: &str) -> String {
         if self.has_color && !text.is_empty() { format!("{style}{text}{RESET}") } else { text.to_owned() }

@@ -24,7 +24,8 @@ pub(crate) fn mark_deployments(reader: &Reader<'_>, model: &mut Model) {
             _ => true,
         });
         for process in deployment.processes.iter_mut().filter(|_| extent == Extent::Excerpt) {
-            process.environment_incomplete = Some(gap(process.name.span(), EXCERPT));
+            process.environment_incomplete =
+                Some(Gap::new(process.name.span(), GapCause::PartialFile, EXCERPT));
         }
     }
 }
@@ -34,10 +35,10 @@ pub(crate) fn mark_programs(reader: &Reader<'_>, model: &mut Model) {
     let is_excerpt = |file: &FileId| extent(reader, *file) == Some(Extent::Excerpt);
     for node in model.nodes.iter_mut().filter(|node| node.files.iter().any(is_excerpt)) {
         let place = node.id_setting().map_or(node.anchor, |id| id.name.span());
-        node.incomplete = Some(gap(place, EXCERPT));
+        node.incomplete = Some(Gap::new(place, GapCause::PartialFile, EXCERPT));
     }
     for client in model.clients.iter_mut().filter(|client| is_excerpt(&client.anchor.file)) {
-        client.incomplete = Some(gap(client.anchor, EXCERPT));
+        client.incomplete = Some(Gap::new(client.anchor, GapCause::PartialFile, EXCERPT));
     }
     for neighbour in model.neighbours.iter_mut().filter(|neighbour| is_excerpt(&neighbour.anchor.file)) {
         neighbour.is_complete = false;

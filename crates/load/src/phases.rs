@@ -168,6 +168,10 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     // Whatever has roles or voters, and is neither a node nor reported by now, was overlooked.
     model.selection.overlooked =
         overlooked_nodes::find_overlooked(&mut reader, &model, &manifests, &containers);
+    if model.nodes.iter().any(|node| node.unknown_image.is_some()) || !model.selection.overlooked.is_empty() {
+        model.selection.unbuilt_dockerfile =
+            crate::shared::dockerfiles::only_unbuilt_for_kafka(&reader, &model);
+    }
     overlooked_nodes::note_windows_scripts(&reader.sources, &model, &mut notes);
     unread::comments::add(&mut reader, &model);
     saved_nodes.notice_edits(&reader, &mut model);

@@ -10,7 +10,7 @@ use knowledge::kafka::placeholder;
 use knowledge::kafka::setting::KafkaSettings;
 use knowledge::kafka::version::VersionSet;
 use knowledge::script::{Call, CreateTopic};
-use reading::container::Gap;
+use reading::gap::Gap;
 use reading::source::{FileId, Span};
 use reading::text::Text;
 

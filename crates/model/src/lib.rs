@@ -124,9 +124,7 @@ pub use saved::{Invisible, Saved};
 pub use scripts::{Download, ScriptFile, Scripts, Start};
 pub use stack::Stack;
 pub use table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Ref, Table};
-pub use tables::{
-    Cluster, ClusterGroup, Clusters, Document, DocumentKind, Loaded, Model, cluster_of, gap, given,
-};
+pub use tables::{Cluster, ClusterGroup, Clusters, Document, DocumentKind, Loaded, Model, cluster_of, given};
 pub use unread::{Excerpt, Form, LooseLimit, Unread};
 pub use variant::{Variant, VariantKind, Variants};
 pub use witness::{Evidence, Witness};

@@ -29,7 +29,8 @@ use knowledge::kafka::voter::{ReadVoters, Voters};
 use knowledge::kafka::{address, list, provider};
 use knowledge::script::{Certificate, Format, PossibleEdits, ServerStart};
 use reading::compose::Build;
-use reading::container::{Gap, Variable};
+use reading::container::Variable;
+use reading::gap::{Gap, GapCause};
 use reading::properties::Properties;
 use reading::sort::Order as _;
 use reading::source::{FileId, Span};
@@ -373,7 +374,7 @@ impl Node {
             let value = Text::hole(setting.value.span());
             self.settings.set(Setting { value, overrides: Vec::new(), ..setting });
         }
-        self.incomplete.get_or_insert(Gap { span, why });
+        self.incomplete.get_or_insert(Gap::new(span, GapCause::StartScript, why));
         self.forget_answers();
     }
 

@@ -14,6 +14,8 @@ pub struct FileSelection {
     pub contradictions: Vec<Contradiction>,
     /// The lines that set roles or voters, but are part of no node, and that nothing else reports.
     pub overlooked: Vec<Overlooked>,
+    /// The path of the only Dockerfile that may build an unknown image.
+    pub unbuilt_dockerfile: Option<String>,
     /// Test fixtures: files that nothing starts or applies.
     pub test_data: HashSet<FileId>,
 }

@@ -35,7 +35,7 @@ use crate::unread::{Excerpt, Unread};
 use knowledge::kafka::cluster_id::ClusterId;
 use knowledge::script::{DynamicSetting, Format, ScramUser, Script};
 use reading::compose::Problem;
-use reading::container::Gap;
+use reading::gap::Gap;
 use reading::hash::{HashMap, HashSet};
 use reading::properties::Properties;
 use reading::source::{FileId, Sources, Span};
@@ -140,7 +140,7 @@ pub struct Model {
     /// `kraftlint:` comments in files that were only searched. One that seems unused may be needed by another run.
     pub other_comments: Vec<Span>,
     /// What readers skipped to stay within a limit.
-    pub left_out: Vec<reading::container::Gap>,
+    pub left_out: Vec<Gap>,
     /// What exists at the paths that deployments mount or include.
     pub paths: Paths,
     /// Shell scripts, systemd units and makefiles.
@@ -308,9 +308,4 @@ pub struct Cluster {
 /// A value that is not in any file: settings that an image or Kafka adds are shown at `anchor`.
 pub fn given(value: &str, anchor: Span) -> Text {
     Text::decoded(value, anchor)
-}
-
-/// A [`Gap`] at `span`: the reason why there may be more settings than the files show.
-pub fn gap(span: Span, why: impl Into<String>) -> Gap {
-    Gap { span, why: why.into() }
 }

@@ -7,7 +7,7 @@
 
 use std::cell::Cell;
 
-use crate::container::Gap;
+use crate::gap::{Gap, GapCause};
 use crate::source::Span;
 
 /// Which limit was met, in words for the user. "It" is what was not read.
@@ -15,7 +15,7 @@ pub type Limit = &'static str;
 
 /// Tells the user `what` was not checked at `span`, and why.
 pub fn beyond(limit: Limit, span: Span, what: &str) -> Gap {
-    Gap { span, why: format!("{what}: {limit}") }
+    Gap::new(span, GapCause::OverLimit, format!("{what}: {limit}"))
 }
 
 /// One step takes about as long as one part of an expression does.

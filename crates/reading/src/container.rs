@@ -3,21 +3,6 @@
 use crate::source::{Span, path};
 use crate::text::Text;
 
-/// Why a file with placeholders is a [`Gap`]. The advice depends on it.
-pub const UNFILLED_TEMPLATE: &str = "kraftlint could not fill in the placeholders of this template";
-
-/// How the reason of a [`Gap`] ends if a mounted file is missing. The advice depends on it.
-pub const DOES_NOT_EXIST: &str = ", which does not exist";
-
-/// Something that kraftlint could not read.
-#[derive(Debug, Clone)]
-pub struct Gap {
-    /// The place that refers to it.
-    pub span: Span,
-    /// What and why, as a phrase: `env file a.env could not be read: it does not exist`.
-    pub why: String,
-}
-
 /// One variable of a container.
 #[derive(Debug, Clone)]
 pub struct Variable {
@@ -168,17 +153,6 @@ pub struct Switches {
     pub gives_tmpfs: bool,
     /// `--rm`: it is removed when it ends.
     pub is_removed: bool,
-}
-
-/// The reason of a [`Gap`] for a source in `envFrom`.
-pub const UNSEEN_SOURCE: &str = "it takes variables from a ConfigMap or Secret that was not read";
-
-/// The reason of each [`Gap`] for an env file has these words, and then a space.
-pub const ENV_FILE: &str = "env file";
-
-/// Is it an env file, or its like in Kubernetes? That has variables, but no mounts, ports or services.
-pub fn only_hides_variables(gap: &Gap) -> bool {
-    gap.why.split(ENV_FILE).skip(1).any(|rest| rest.starts_with(' ')) || gap.why == UNSEEN_SOURCE
 }
 
 /// Words of a command.

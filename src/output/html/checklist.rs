@@ -1,9 +1,7 @@
-//! The summary on a page: the list of the clusters, the checklist of each, and the notes.
-
-use std::ops::Range;
+//! The summary on a page: the list of the clusters, the checklist of each, and what could not be checked.
 
 use super::{prose, text};
-use crate::output::summary::{Checklist, Grade, Notes, Row, Summary};
+use crate::output::summary::{Checklist, Entry, Grade, Row, Summary};
 use engine::cluster::Ref as _;
 use engine::diagnostic::Code;
 use reading::source::Span;
@@ -17,10 +15,10 @@ pub(super) fn contents(summary: &Summary<'_>) -> String {
     let mut html = "<ul class=\"contents\">\n".to_owned();
     for list in &summary.clusters {
         let link = |name: &str| format!("<a href=\"#c{}\">{}</a>", list.at.position(), text(name));
-        html += &format!("<li>{} {}</li>\n", sign(list.grade), list.entry(&link, &prose));
+        html += &format!("<li>{} {}</li>\n", sign(list.grade), list.item(&link, &prose));
     }
     for row in &summary.rest {
-        html += &format!("<li>{} {}</li>\n", sign(row.grade), prose(&row.with_rules()));
+        html += &format!("<li>{} {}</li>\n", sign(row.grade), prose(&row.in_full()));
     }
     html + "</ul>\n"
 }
@@ -41,8 +39,7 @@ pub(super) fn rows(rows: &[Row], rule: &dyn Fn(Code) -> String, place: &dyn Fn(S
     let mut html = "<table class=\"checks\">\n".to_owned();
     for row in rows {
         let title = if row.title.is_empty() { "other" } else { &row.title };
-        let rules = Vec::from_iter(row.rules.iter().copied().map(rule)).join(", ");
-        let rules = if rules.is_empty() { rules } else { format!(" ({rules})") };
+        let rules = row.brackets(None, rule);
         let place = row.place.map(place).unwrap_or_default();
         html += &format!(
             "<tr><th scope=\"row\">{} {title}</th><td>{}{rules}</td><td>{place}</td></tr>\n",
@@ -53,15 +50,11 @@ pub(super) fn rows(rows: &[Row], rule: &dyn Fn(Code) -> String, place: &dyn Fn(S
     html + "</table>\n"
 }
 
-pub(super) fn notes(notes: &Notes<'_>, range: Range<usize>) -> String {
-    if range.is_empty() {
-        return String::new();
-    }
-    let items = notes.items(range.clone());
-    let items = items.iter().map(|(title, note)| format!("<p><b>{title}</b> {}</p>\n", prose(note)));
-    items
-        .chain(notes.afterword(range).iter().map(|sentence| format!("<p>{}</p>\n", prose(sentence))))
-        .collect()
+pub(super) fn entries(entries: &[Entry]) -> String {
+    let html = |entry: &Entry| {
+        format!("<p><b>{}</b> {}</p>\n<p>{}</p>\n", entry.title, prose(&entry.text), prose(&entry.help()))
+    };
+    entries.iter().map(html).collect()
 }
 
 fn sign(grade: Grade) -> String {

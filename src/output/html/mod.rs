@@ -10,7 +10,7 @@ use std::io;
 use super::full::sections::{Fault, by_cluster};
 use super::picture::{self, Picture, Size};
 use super::steps::as_html;
-use super::summary::{Checklist, Depth, NOT_CHECKED, Reader, Summary};
+use super::summary::{Checklist, Depth, Findings, NOT_CHECKED, Reader, Summary};
 use super::xml::text;
 use super::{Views, capital, noun, show};
 use crate::members::Members;
@@ -61,21 +61,19 @@ struct Part<'p> {
 impl<'r> Page<'r> {
     pub(crate) fn new(report: &'r Report, controls: &'r dyn Controls) -> Page<'r> {
         let (views, members) = (Views::new(&report.sources), Members::new(report));
-        let reader = Reader {
-            needs_sentences: !controls.starts_with_findings(),
-            ..Reader::new(Depth::Page, Some(Severity::Warning))
-        };
-        Page { report, controls, views, members, summary: Summary::for_reader(report, reader) }
+        let findings = if controls.starts_with_findings() { Findings::Nearby } else { Findings::Elsewhere };
+        let reader = Reader::new(Depth::Page, findings);
+        Page { report, controls, views, members, summary: Summary::of(report, reader) }
     }
 
     fn write(&self, out: &mut dyn io::Write) -> io::Result<()> {
-        let found = text(&self.summary());
+        let found = text(&self.summary.totals.found(false));
         writeln!(
             out,
             "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n{HEAD}<title>kraftlint: {found}</title>"
         )?;
         writeln!(out, "<style>\n{}{}</style>\n</head>\n<body>", include_str!("page.css"), picture::STYLE)?;
-        writeln!(out, "<header>\n<h1>kraftlint</h1>\n<p>{found}</p>\n</header>\n<main>")?;
+        writeln!(out, "<header>\n<h1>kraftlint</h1>\n<p>{}</p>\n</header>\n<main>", prose(&self.summary()))?;
         self.clusters(out)?;
         writeln!(out, "</main>\n</body>\n</html>")
     }
@@ -83,7 +81,7 @@ impl<'r> Page<'r> {
     /// `Found 3 errors`, as plain text.
     pub(crate) fn summary(&self) -> String {
         let totals = &self.summary.totals;
-        let sentences = [Some(totals.found()), totals.not_shown()];
+        let sentences = [Some(totals.found(false)), totals.not_shown(), totals.incomplete()];
         Vec::from_iter(sentences.into_iter().flatten()).join(" ")
     }
 
@@ -107,9 +105,9 @@ impl<'r> Page<'r> {
             self.findings("other", faults, out)?;
             writeln!(out, "</section>")?;
         }
-        if !summary.other_notes.is_empty() {
-            let notes = checklist::notes(&summary.notes, summary.other_notes.clone());
-            writeln!(out, "<section>\n<h2>{NOT_CHECKED}</h2>\n{}</section>", self.controls.advice(notes))?;
+        if !summary.entries.is_empty() {
+            let entries = checklist::entries(&summary.entries);
+            writeln!(out, "<section>\n<h2>{NOT_CHECKED}</h2>\n{}</section>", self.controls.advice(entries))?;
         }
         Ok(())
     }
@@ -157,15 +155,14 @@ impl<'r> Page<'r> {
         writeln!(out, "</section>")
     }
 
-    /// The rows of its checklist, and their notes.
+    /// The rows of its checklist, and what could not be checked.
     fn checks(&self, part: &Part<'_>) -> String {
         let Some(list) = part.checklist else { return String::new() };
         let rule = |code: Code| match part.faults.iter().any(|fault| fault.first.code == code) {
             true => format!("<a href=\"#c{}-{id}\">{id}</a>", part.id, id = code.id()),
             false => code.id().to_owned(),
         };
-        checklist::rows(&list.rows, &rule, &|span| self.place(span))
-            + &checklist::notes(&self.summary.notes, list.notes.clone())
+        checklist::rows(&list.rows, &rule, &|span| self.place(span)) + &checklist::entries(&list.entries)
     }
 
     /// Errors and warnings, then the hints, which are folded.

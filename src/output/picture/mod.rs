@@ -10,7 +10,7 @@ use std::io;
 
 use super::Views;
 use super::marks::{Mark, Marks};
-use super::summary::{Checklist, Depth, Grade, Summary};
+use super::summary::{Checklist, Depth, Findings, Grade, Reader, Summary};
 use crate::names::{Names, OTHER_CLIENTS};
 use crate::output::text::{Audience, tamed};
 use engine::diagnostic::{Severity, mask};
@@ -104,7 +104,7 @@ pub fn svg(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
 /// One for each cluster.
 pub(super) fn all(report: &Report) -> Vec<Picture> {
     let (views, marks) = (Views::new(&report.sources), Marks::new(report));
-    let summary = Summary::of(report, Depth::Page, None);
+    let summary = Summary::of(report, Reader::new(Depth::Page, Findings::Elsewhere));
     let checklists = HashMap::from_iter(summary.clusters.iter().map(|checklist| (checklist.at, checklist)));
     let clusters = report.clusters.entries();
     clusters.map(|(at, cluster)| Picture::of(cluster, checklists.get(&at).copied(), &marks, &views)).collect()

@@ -10,7 +10,7 @@ use std::io;
 
 use super::marks::Marks;
 use super::screen::{Screen, padded};
-use super::summary::{Checklist, Depth, Summary, terminal};
+use super::summary::{Checklist, Depth, Findings, Reader, Summary, terminal};
 use super::text::{Audience, tame};
 use super::wrap::width;
 use super::{BOLD, Options, Views, plain};
@@ -43,15 +43,9 @@ pub(crate) fn write_part(
     options: &Options,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
-    let summary = Summary::of(report, Depth::Everything, None);
+    let summary = Summary::of(report, Reader::new(Depth::Everything, Findings::Elsewhere));
     let sheet = Sheet { screen: Screen::new(options), folds_rows: wanted.folds_rows };
-    let mut page = Page {
-        views: Views::new(&report.sources),
-        marks: Marks::new(report),
-        summary: &summary,
-        wanted,
-        sheet,
-    };
+    let mut page = Page { views: Views::new(&report.sources), marks: Marks::new(report), wanted, sheet };
 
     for checklist in &summary.clusters {
         report.clusters.get(checklist.at).into_iter().for_each(|cluster| page.cluster(cluster, checklist));
@@ -64,7 +58,7 @@ pub(crate) fn write_part(
             page.clients(cluster, &Names::of(cluster));
         }
         if report.node_count() + report.client_count() > 0 {
-            terminal::notes(&summary.notes, summary.other_notes.clone(), &mut page.sheet.screen);
+            terminal::entries(&summary.entries, &mut page.sheet.screen);
         }
     }
 
@@ -75,7 +69,6 @@ pub(crate) fn write_part(
 struct Page<'p, 'r> {
     views: Views<'r>,
     marks: Marks<'r>,
-    summary: &'p Summary<'r>,
     wanted: Wanted<'p>,
     sheet: Sheet,
 }
@@ -107,7 +100,7 @@ impl Page<'_, '_> {
         screen.width = if self.wanted.folds_rows { width } else { usize::MAX };
         terminal::checklist(checklist, Some(&self.views), screen);
         screen.width = width;
-        terminal::notes(&self.summary.notes, checklist.notes.clone(), screen);
+        terminal::entries(&checklist.entries, screen);
 
         screen.gap();
         checklist.tolerance.iter().for_each(|line| screen.beside("  ", line));

@@ -1,87 +1,72 @@
 //! Puts one cluster into words: its verdict, a row for each check, and rows for what else is wrong or unknown.
 
-use super::draft::Draft;
-use super::gaps::{Gap, Gaps};
-use super::problems::{IS_HIDDEN, Problems};
+use super::facts::Facts;
+use super::gaps::{GapId, is_about_quorum};
+use super::problems::Problems;
 use super::standing::Standing;
 use super::verdict::{self, Verdict};
 use super::{Checklist, Depth, Grade, Reader, Row};
 use crate::names::Names;
 use crate::output::{all_of, count, plain};
-use engine::diagnostic::{About, Remedy};
+use engine::diagnostic::{About, VariableUse};
 use engine::kafka::version::VersionSet;
-use engine::report::{Answer, Cluster, Fate, FoundingCheck, Reason, Status};
+use engine::report::{Answer, Cluster, Fate, FoundingCheck, Status};
 use engine::rules::join_names;
 use reading::hash::HashSet;
 use reading::jinja;
-use reading::sort::{Groups, distinct};
-use reading::source::path;
+use reading::sort::distinct;
 
-/// At a glance, so many of the gaps that no check needs get a row.
-const MOST_GAPS: usize = 2;
-
+/// What is checked even if no node can be compared with another.
+const SINGLE_SETTINGS: &str = "the spelling of keys and values";
 const AFTER_FIX: &str = "can only be checked once the other problems are fixed";
-const NOT_CHECKED: &str = "not checked";
 
 struct Writer<'w, 'r> {
-    standing: &'w Standing<'w>,
-    problems: Problems<'w>,
-    gaps: &'w mut Gaps<'r>,
-    depth: Depth,
-    /// The checks that lack something, each with its gap.
-    lacks: Vec<(FoundingCheck, usize)>,
+    facts: Facts<'w, 'r>,
+    problems: Problems<'w, 'r>,
 }
 
 /// A cluster `is_alone` if the run has no other.
-pub(super) fn of(
-    standing: &Standing<'_>,
-    name: &str,
-    reader: Reader,
-    is_alone: bool,
-    gaps: &mut Gaps<'_>,
-) -> Draft {
-    let Standing { at, cluster, grade, .. } = *standing;
-    let (names, depth) = (Names::of(cluster), reader.depth);
-    let problems = Problems { standing, names: &names, reader, said: HashSet::default() };
-    let mut writer = Writer { standing, problems, gaps, depth, lacks: Vec::new() };
-    writer.find_lacks();
+pub(super) fn of(facts: Facts<'_, '_>, name: &str, reader: Reader, is_alone: bool) -> Checklist {
+    let Facts { standing, views, .. } = facts;
+    let names = Names::for_summary(standing.cluster);
+    let problems = Problems { standing, names: &names, views, reader, said: HashSet::default() };
+    let mut writer = Writer { facts, problems };
 
-    let is_all = depth == Depth::Glance && standing.is_unchecked();
-    let has_every_check = depth > Depth::Glance || is_alone && cluster.nodes.len() > 1 && !is_all;
-    let mut rows = if has_every_check { writer.every_check() } else { writer.notable_checks(is_alone) };
-
-    let mut verdict = Verdict { is_all, ..verdict::of(&mut writer.problems, &writer.gaps.views) };
-    writer.say_why_unknown(&mut verdict);
-    rows.extend(writer.problems.rest(&writer.gaps.views));
-    if !is_all || verdict.gap.is_none() {
-        rows.extend(if has_every_check { writer.other_files() } else { writer.unchecked(verdict.gap) });
-        rows.extend(writer.other_gaps(verdict.gap));
+    let has_every_check = reader.depth > Depth::Glance
+        || is_alone && standing.cluster.nodes.len() > 1 && !standing.is_unchecked();
+    let mut rows = if has_every_check { writer.every_check() } else { writer.broken_checks() };
+    let verdict = verdict::of(facts, &mut writer.problems);
+    rows.extend(writer.problems.rest());
+    if !has_every_check {
+        rows.extend(writer.passed_checks(is_alone));
+        rows.extend(writer.skipped_checks(&verdict));
     }
-    rows.extend(verdict::assumptions(standing));
-    rows.extend(verdict::notes_on_releases(standing));
+    rows.extend(writer.other_gaps(&verdict));
+    rows.extend(writer.needless_checks().filter(|_| reader.depth == Depth::Glance));
+    rows.extend(verdict::further_rows(standing));
 
-    let list = Checklist {
-        at,
-        grade,
+    Checklist {
+        at: standing.at,
+        grade: standing.grade,
         name: plain(name).into_owned(),
         others: Vec::new(),
         size: size(standing),
         release: release(standing),
-        lead: "",
-        verdict: String::new(),
-        gist: String::new(),
+        verdict,
         rows,
+        entries: Vec::new(),
         tolerance: tolerance(standing).iter().map(|line| writer.problems.short(line)).collect(),
-        notes: 0..0,
-    };
-    Draft { list, verdict, has_own_line: false }
+    }
 }
 
 /// `3 nodes`. A template that was not filled in stands for any number of them.
 fn size(standing: &Standing<'_>) -> String {
-    let nodes = &standing.cluster.nodes;
-    let noun = if nodes.iter().all(|node| jinja::is_template(&node.name)) { "template" } else { "node" };
-    count(nodes.len(), noun) + if standing.is_test_data() { " in test data" } else { "" }
+    let noun = if is_template(standing) { "template" } else { "node" };
+    count(standing.cluster.nodes.len(), noun) + if standing.is_test_data() { " in test data" } else { "" }
+}
+
+fn is_template(standing: &Standing<'_>) -> bool {
+    standing.cluster.nodes.iter().all(|node| jinja::is_template(&node.name))
 }
 
 /// What does not work today survives no failure.
@@ -97,7 +82,8 @@ fn release(standing: &Standing<'_>) -> String {
         return all_of(&forecast.newer_releases);
     }
     let releases = releases(standing.cluster).describe();
-    let in_tags = standing.faults.iter().filter(|fault| fault.first.remedy == Some(Remedy::ImageTag));
+    let in_tags =
+        standing.faults.iter().filter(|fault| fault.first.variable_use == Some(VariableUse::ImageTag));
     let variables = distinct(in_tags.filter_map(|fault| fault.first.keys.first()));
     if releases.is_empty() || variables.is_empty() {
         return releases;
@@ -116,187 +102,131 @@ fn releases(cluster: &Cluster) -> VersionSet {
 }
 
 impl Writer<'_, '_> {
-    fn find_lacks(&mut self) {
-        for answer in self.standing.checks().filter(|answer| answer.status == Status::Unknown) {
-            let only_waits = answer.waits_for_fix && self.standing.grade < Grade::Unknown;
-            let Some((place, supply)) = answer.span.zip(answer.supply).filter(|_| !only_waits) else {
-                continue;
-            };
-            // Only running nodes have the answer, and these do not run yet.
-            if supply.first.is_none()
-                && matches!(self.standing.fate(), Some(Fate::Fails | Fate::NodesDoNotStart))
-            {
-                continue;
-            }
-            let gap =
-                self.gaps.behind(self.standing.at, self.problems.names, &answer.marked_reason, place, supply);
-            self.lacks.push((answer.check, gap));
-        }
-    }
-
-    fn is_lacked(&self, gap: usize) -> bool {
-        self.lacks.iter().any(|(_, own)| *own == gap)
-    }
-
     fn every_check(&mut self) -> Vec<Row> {
-        let has_all = self.depth == Depth::Everything;
-        let checks =
-            self.standing.checks().filter(|answer| has_all || answer.status != Status::NotApplicable);
-        checks.map(|answer| self.check(answer)).collect()
+        let has_all = self.problems.reader.depth == Depth::Everything;
+        let checks = self.facts.standing.checks();
+        let applying = checks.filter(|answer| has_all || answer.status != Status::NotApplicable);
+        applying.map(|answer| self.check(answer)).collect()
     }
 
-    /// The broken ones. Even a single node is compared with its producers, and says so if it `is_alone`.
-    fn notable_checks(&mut self, is_alone: bool) -> Vec<Row> {
-        let is_notable = |answer: &&Answer| match answer.status {
-            Status::Holds => is_alone && answer.check == FoundingCheck::MessageSizes,
-            status => status == Status::Broken,
-        };
-        let mut rows =
-            Vec::from_iter(self.standing.checks().filter(is_notable).map(|answer| self.check(answer)));
+    fn broken_checks(&mut self) -> Vec<Row> {
+        let broken = self.facts.standing.checks().filter(|answer| answer.status == Status::Broken);
+        let mut rows = Vec::from_iter(broken.map(|answer| self.check(answer)));
         rows.retain(|row| row.grade != Grade::Unknown);
         rows.dedup_by(|row, above| row.text == above.text);
         rows
     }
 
+    /// Says what was checked, if something was not. A single node that `is_alone` shows its message sizes instead.
+    fn passed_checks(&mut self, is_alone: bool) -> Option<Row> {
+        let standing = self.facts.standing;
+        let mut passed = standing.checks().filter(|answer| answer.status == Status::Holds);
+        if self.facts.own_gaps.all.is_empty() && standing.grade != Grade::Unknown {
+            let sizes = passed.find(|answer| is_alone && answer.check == FoundingCheck::MessageSizes)?;
+            return Some(self.check(sizes));
+        }
+
+        let mut titles = Vec::from_iter(passed.map(|answer| answer.check.title()));
+        // A finding may be about one of the single settings.
+        if standing.grade >= Grade::Unknown {
+            titles.push(SINGLE_SETTINGS.to_owned());
+        }
+        (!titles.is_empty()).then(|| Row::new(Grade::Good, format!("checked: {}", all_of(titles))))
+    }
+
+    /// Accounts for the other checks of a cluster that was only partly checked, so that none seems to be forgotten.
+    fn needless_checks(&mut self) -> Option<Row> {
+        let (standing, forecast) = (self.facts.standing, self.facts.standing.forecast()?);
+        if self.facts.own_gaps.all.is_empty() || forecast.uses_zookeeper {
+            return None;
+        }
+
+        let needless =
+            Vec::from_iter(standing.checks().filter(|answer| answer.status == Status::NotApplicable));
+        let lead = match (needless.as_slice(), forecast.operator) {
+            ([], _) => return None,
+            ([only], _) => return Some(self.check(only)),
+            (_, Some(operator)) => format!("left to {operator}"),
+            // A template stands for any number of nodes.
+            _ if is_template(standing) => return None,
+            _ if standing.cluster.nodes.len() == 1 => "not needed for one node".to_owned(),
+            _ => "not needed".to_owned(),
+        };
+        let titles = all_of(needless.iter().map(|answer| answer.check.title()));
+        Some(Row::new(Grade::Skipped, format!("{lead}: {titles}")))
+    }
+
     fn check(&mut self, answer: &Answer) -> Row {
-        let (grade, reason) = (self.standing.grade_of(answer), self.problems.short(&answer.marked_reason));
+        let (grade, reason) =
+            (self.facts.standing.grade_of(answer), self.problems.short(&answer.marked_reason));
         let row = match answer.status {
             Status::Holds => Row::new(grade, reason + &self.hint_about(answer.check).unwrap_or_default()),
-            Status::Broken => self.broken(answer, grade, &reason),
-            Status::Unknown => self.not_checked(answer.check, &reason),
+            Status::Broken => self.broken(answer, grade, reason),
+            Status::Unknown => Row::new(grade, self.not_checked(answer.check, &reason)),
             _ => Row::new(grade, format!("does not apply: {reason}")),
         };
         Row { title: answer.check.title(), place: answer.span, ..row }
     }
 
-    fn broken(&mut self, answer: &Answer, grade: Grade, reason: &str) -> Row {
+    fn broken(&mut self, answer: &Answer, grade: Grade, reason: String) -> Row {
         self.problems.said.extend(&answer.rules);
-        if self.standing.follows_from_other_check(answer) {
+        if self.facts.standing.follows_from_other_check(answer) {
             return Row::new(grade, AFTER_FIX.to_owned());
         }
-        let shown = self
-            .standing
-            .finding_of(&answer.rules)
-            .map(|finding| self.problems.message_for_all_nodes(finding));
-        let sentence = shown.or_else(|| self.problems.quote(&answer.rules, &self.gaps.views));
-        let text = sentence.unwrap_or_else(|| format!("{reason}; {IS_HIDDEN}"));
-        Row { rules: answer.rules.clone(), ..Row::new(grade, text) }
+        let row = match self.facts.standing.finding_of(&answer.rules) {
+            Some(finding) => self.problems.row_of_check(finding),
+            None => self.problems.ignored(&answer.rules, reason, answer.span),
+        };
+        Row { grade, rules: answer.rules.clone(), ..row }
     }
 
     /// A reader who has set two limits that differ expects to hear of it.
     fn hint_about(&self, check: FoundingCheck) -> Option<String> {
-        let mut rules = self.standing.faults.iter().map(|fault| fault.first.code);
+        let mut rules = self.facts.standing.faults.iter().map(|fault| fault.first.code);
         let rule =
             rules.find(|rule| check == FoundingCheck::MessageSizes && rule.is_about(About::MessageSize))?;
         Some(format!("; see also the hint {}", rule.id()))
     }
 
-    fn not_checked(&self, check: FoundingCheck, reason: &str) -> Row {
-        let Some(&(_, gap)) = self.lacks.iter().find(|(own, _)| *own == check) else {
-            return Row::new(Grade::Unknown, AFTER_FIX.to_owned());
-        };
-        // A finding says what was not read, and only the answer says which setting the check needs of that.
-        let differs = |own: &Gap| own.cause.replace('`', "") != reason.replace('`', "");
-        let adds_something = gap < self.gaps.reported && self.gaps.all.get(gap).is_some_and(differs);
-        match self.other_file(gap) {
-            Some(file) => Row::new(
-                Grade::Unknown,
-                format!("{NOT_CHECKED}, because {} may change the settings", path::file_name(&file)),
-            ),
-            None if adds_something && self.depth == Depth::Everything => {
-                gap_row(format!("{NOT_CHECKED}: {reason}"), vec![gap])
-            }
-            None => gap_row(NOT_CHECKED.to_owned(), vec![gap]),
+    fn not_checked(&self, check: FoundingCheck, reason: &str) -> String {
+        let Some(gap) = self.facts.gap_of(check) else { return AFTER_FIX.to_owned() };
+        let title = self.facts.gaps.title(gap);
+        match self.problems.reader.depth {
+            Depth::Everything => format!("not checked ({title}): {reason}"),
+            _ => format!("not checked ({title})"),
         }
     }
 
-    /// The file of a gap that is outside the cluster, and only casts doubt on it.
-    fn other_file(&self, gap: usize) -> Option<String> {
-        let name = self.gaps.views.sources.name(self.gaps.all.get(gap)?.other_file?);
-        let is_own = self.gaps.of_cluster(self.standing.at).contains(&gap)
-            || self.standing.cluster.nodes.iter().flat_map(|node| &node.files).any(|own| own == name);
-        (!is_own).then(|| plain(name).into_owned())
-    }
-
-    fn other_files(&self) -> Vec<Row> {
-        distinct(self.lacks.iter().map(|(_, gap)| *gap))
-            .into_iter()
-            .filter_map(|gap| self.row_of_file(gap))
-            .collect()
-    }
-
-    fn row_of_file(&self, gap: usize) -> Option<Row> {
-        Some(gap_row(
-            format!(
-                "{} could not be fully checked, and may add nodes or change their settings",
-                self.other_file(gap)?
-            ),
-            vec![gap],
-        ))
-    }
-
-    /// One row for the checks that lack the same, unless the verdict has `said` that.
-    fn unchecked(&self, said: Option<usize>) -> Vec<Row> {
-        let mut by_gap = Groups::default();
-        for (check, gap) in self.lacks.iter().filter(|(_, gap)| Some(*gap) != said) {
-            by_gap.add(*gap, check.title());
-        }
-
+    /// One row for the checks that have the same kind of gap, unless the verdict lists them.
+    fn skipped_checks(&self, verdict: &Verdict) -> Vec<Row> {
         let mut rows = Vec::new();
-        for (gap, titles) in by_gap {
-            rows.push(self.row_of_file(gap).unwrap_or_else(|| match titles.as_slice() {
-                [only] => Row { title: only.clone(), ..gap_row(NOT_CHECKED.to_owned(), vec![gap]) },
-                several => gap_row(format!("the {} were not checked", all_of(several)), vec![gap]),
-            }));
+        for (title, checks) in self.facts.unchecked() {
+            let checks = format!("not checked: {}", all_of(checks));
+            match verdict.gap_title == Some(title) {
+                true if verdict.names_checks => {}
+                true => rows.push(Row::new(Grade::Unknown, checks)),
+                false => rows.push(Row::new(Grade::Unknown, format!("{checks} ({title})"))),
+            }
         }
         rows
     }
 
-    /// For the gaps of the cluster that none of its checks needs, unless the verdict has `said` them.
-    fn other_gaps(&self, said: Option<usize>) -> Option<Row> {
-        let is_named = |gap: usize| {
-            let rule = self.gaps.all.get(gap).and_then(|gap| gap.printed_as);
-            rule.is_some_and(|rule| self.problems.said.contains(&rule))
-        };
-        let mut gaps = distinct(self.gaps.of_cluster(self.standing.at).iter().copied());
-        gaps.retain(|gap| Some(*gap) != said && !self.is_lacked(*gap) && !is_named(*gap));
-        if self.depth == Depth::Glance {
-            gaps.truncate(MOST_GAPS);
+    /// The row for a gap that may hide any setting, unless the rows of the checks already show that.
+    fn other_gaps(&self, verdict: &Verdict) -> Option<Row> {
+        let Facts { own_gaps, gaps, .. } = self.facts;
+        if own_gaps.of_checks.iter().any(|(check, _)| is_about_quorum(*check)) {
+            return None;
         }
-        let subjects = distinct(gaps.iter().filter_map(|gap| self.gaps.all.get(*gap)).map(Gap::subject));
-        (!gaps.is_empty()).then(|| gap_row(format!("kraftlint did not check {}", all_of(subjects)), gaps))
-    }
 
-    /// Gives an unknown verdict its cause. A file outside the cluster has a row of its own.
-    fn say_why_unknown(&mut self, verdict: &mut Verdict) {
-        let Standing { at, cluster, .. } = *self.standing;
-        let Some(forecast) = cluster.forecast.as_ref().filter(|_| !verdict.lead.is_empty()) else { return };
-        let mut of_quorum = self
-            .lacks
-            .iter()
-            .filter(|(check, _)| !matches!(check, FoundingCheck::ClusterId | FoundingCheck::MessageSizes));
-
-        let (gap, otherwise) = match (&forecast.reason, of_quorum.next()) {
-            (Some(Reason::Gap { what, place, supply }), _) => (
-                Some(self.gaps.behind(at, self.problems.names, what, *place, *supply)),
-                self.problems.short(what),
-            ),
-            (Some(Reason::Brief(_)), Some((_, gap))) if cluster.lacks_nodes() => {
-                (Some(*gap), "some nodes are not in these files".to_owned())
-            }
-            (Some(Reason::Brief(_)), Some((check, gap))) => {
-                (Some(*gap), format!("the {} could not be checked", check.title()))
-            }
-            (Some(Reason::Brief(why)), None) => (None, self.problems.short(why)),
-            _ => return,
+        let of_checks = HashSet::from_iter(own_gaps.of_checks.iter().map(|(_, gap)| gaps.title(*gap)));
+        let is_needed =
+            |gap: &&GapId| !of_checks.contains(gaps.title(**gap)) || own_gaps.of_verdict == Some(**gap);
+        let kind = &gaps.get(*own_gaps.all.iter().find(is_needed)?)?.kind;
+        let title = if verdict.gap_title == Some(kind.title()) {
+            String::new()
+        } else {
+            format!(" ({})", kind.title())
         };
-        let brief = gap.and_then(|gap| self.gaps.all.get(gap)).and_then(Gap::in_brief);
-        verdict.unknown = brief.map_or(otherwise, str::to_owned);
-        let has_row = |gap| self.is_lacked(gap) && self.other_file(gap).is_some();
-        verdict.gap = gap.filter(|gap| !has_row(*gap));
+        Some(Row::new(Grade::Unknown, format!("not checked: {}{title}", kind.hidden_part())))
     }
-}
-
-fn gap_row(text: String, gaps: Vec<usize>) -> Row {
-    Row { gaps, ..Row::new(Grade::Unknown, text) }
 }

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use super::overview::{MOST_CLUSTERS, Summary};
-use super::{Depth, Reader, terminal};
+use super::{Depth, Findings, Reader, terminal};
 use crate::invocation::Invocation;
 use crate::output::full::sections::Fault;
 use crate::output::screen::Screen;
@@ -23,7 +23,6 @@ pub(crate) struct Run {
     pub(crate) fixed: Option<usize>,
     /// The findings went to a file, so they are not above the summary.
     pub(crate) has_output_file: bool,
-    pub(crate) is_strict: bool,
     /// `fail-on` is set to `error`.
     pub(crate) tolerates_warnings: bool,
     /// Its exit code is 1.
@@ -38,8 +37,9 @@ pub fn closing(report: &Report, options: &Options, fixed: Option<usize>) -> Stri
 /// The same for the command line.
 pub(crate) fn closing_after(run: Run, invocation: &Invocation, report: &Report, options: &Options) -> String {
     let printed = if options.hints { Severity::Info } else { Severity::Warning };
-    let reader = Reader::new(Depth::Glance, (!run.has_output_file).then_some(printed));
-    let summary = Summary::for_reader(report, Reader { wants_last_resort: run.is_strict, ..reader });
+    let findings = if run.has_output_file { Findings::Elsewhere } else { Findings::Above };
+    let summary =
+        Summary::of(report, Reader { depth: Depth::Glance, findings, lists_all_places: options.hints });
     let (shown, hints): (Vec<_>, Vec<_>) =
         summary.faults().partition(|fault| fault.first.severity >= printed);
 
@@ -48,10 +48,10 @@ pub(crate) fn closing_after(run: Run, invocation: &Invocation, report: &Report, 
         screen.verbatim("");
     }
     clusters(&summary, report, invocation, &mut screen);
-    terminal::notes(&summary.notes, summary.notes.all(), &mut screen);
+    terminal::entries(&summary.entries, &mut screen);
 
     let fixed = run.fixed.map(|number| format!("Fixed {}.", count(number, "finding")));
-    let found = screen.painted(BOLD, &summary.totals.found());
+    let found = screen.painted(BOLD, &summary.totals.found(!run.fails));
     let fails = why_it_fails(run, &summary).map(str::to_owned);
     screen.paragraph(&Vec::from_iter(fixed.into_iter().chain([found]).chain(fails)).join(" "));
 
@@ -60,7 +60,7 @@ pub(crate) fn closing_after(run: Run, invocation: &Invocation, report: &Report, 
     );
     let see_baseline = if report.suppressed.by_baseline > 0 { SEE_BASELINE } else { "" };
     steps.extend(summary.totals.not_shown().map(|hidden| hidden + see_baseline));
-    if !summary.totals.has_nodes && !summary.totals.has_gaps && shown.is_empty() {
+    if !summary.totals.has_nodes && !summary.totals.is_incomplete() && shown.is_empty() {
         steps.push(ADD_NODES.to_owned());
     }
     if !summary.totals.has_nodes && !report.unread.is_empty() && shown.is_empty() && !run.fails {
@@ -74,37 +74,41 @@ pub(crate) fn closing_after(run: Run, invocation: &Invocation, report: &Report, 
         Vec::from_iter(explain(&shown, rule_behind_verdict(&summary, report)).into_iter().chain(more_hints))
             .join(" "),
     );
+    steps.extend(summary.totals.incomplete());
 
     steps.iter().flat_map(|step| step.lines()).for_each(|line| screen.paragraph(line));
     screen.finish()
 }
 
-/// Only the notes, for a run that checked nothing else.
+/// Only the entries, for a run that checked nothing else.
 pub(crate) fn not_checked(report: &Report, options: &Options) -> String {
-    let (summary, mut screen) = (Summary::of(report, Depth::Glance, None), Screen::new(options));
-    terminal::notes(&summary.notes, summary.notes.all(), &mut screen);
+    let (summary, mut screen) =
+        (Summary::of(report, Reader::new(Depth::Glance, Findings::Elsewhere)), Screen::new(options));
+    terminal::entries(&summary.entries, &mut screen);
     screen.paragraph("Nothing was checked, so this run does not show whether the setup works (exit code 3).");
     screen.finish()
 }
 
 fn clusters(summary: &Summary<'_>, report: &Report, invocation: &Invocation, screen: &mut Screen) {
     match summary.clusters.as_slice() {
-        [] => return,
+        [] if summary.rest.is_empty() => return,
         [only] => terminal::checklist(only, None, screen),
         several => terminal::table(several, screen),
     }
     for row in &summary.rest {
-        screen.beside(&terminal::mark(row.grade, screen), &row.with_rules());
+        screen.beside(&terminal::mark(row.grade, screen), &row.in_full());
     }
     let show = || invocation.command(&["show"]);
-    if report.cluster_count() > MOST_CLUSTERS {
+    let is_any_counted =
+        report.clusters.iter().filter(|cluster| !cluster.is_test_data).count() > MOST_CLUSTERS;
+    if is_any_counted && report.cluster_count() > MOST_CLUSTERS {
         screen.paragraph(&format!("Run {} to see all {} clusters.", show(), report.cluster_count()));
     } else if report.cluster_count() > 1 && report.clusters.iter().any(|cluster| cluster.nodes.len() > 1) {
         screen.paragraph(&format!("Run {} to see the checks for each cluster.", show()));
     }
 
     let is_short = matches!(summary.clusters.as_slice(), [only] if only.rows.is_empty());
-    if !is_short || summary.totals.counts.problems().is_some() {
+    if !is_short || !summary.rest.is_empty() || summary.totals.counts.problems().is_some() {
         screen.gap();
     }
 }

@@ -1,460 +1,287 @@
-//! The causes of all that a run could not check. Each is there once, however many checks and clusters it concerns.
+//! Collects all that a run could not check, and finds the root cause behind each unknown answer.
 
 use std::collections::BTreeSet;
 
+use super::Grade;
+use super::standing::Standing;
 use crate::members::Members;
-use crate::names::{Names, own_name};
-use crate::output::{Views, all_of, list, plain};
+use crate::names::{UNNAMED_RELEASE, own_name};
 use engine::cluster::ClusterRef;
-use engine::diagnostic::supply::{NodeFiles, Step, Supply, copy_dotenv_example};
-use engine::diagnostic::{Code, Diagnostic, HelpPart, Remedy, Severity};
-use engine::mention::{Mention, names_in, renamed};
-use engine::report::Report;
-use engine::rules::join_names;
-use reading::hash::{HashMap, HashSet};
-use reading::jinja;
-use reading::sort::Groups;
+use engine::diagnostic::gap::GapKind;
+use engine::diagnostic::{Code, Diagnostic, VariableUse};
+use engine::report::{Cluster, Fate, FoundingCheck, Reason, Report, Status};
+use reading::hash::HashMap;
+use reading::sort::{Order as _, distinct};
 use reading::source::{FileId, Span, path};
 
-const MOST_PLACES: usize = 2;
-const LONGEST_NAME: usize = 60;
-
-/// What closes a gap.
-#[derive(Clone, PartialEq, Eq, Hash)]
-enum Advice {
-    Supply(Supply),
-    /// Values for the variables that the cause names, which may be only this one.
-    Values(Option<String>),
-    /// The path of an example file that has the values of a missing `.env`.
-    Example(String),
-    /// Sentences for this gap alone, with their mentions.
-    Own(String),
-}
-
-impl Advice {
-    fn step(&self) -> Option<Step> {
-        if let Advice::Supply(supply) = self { supply.first } else { None }
-    }
-}
-
+/// One thing that could not be checked.
 pub(super) struct Gap {
-    /// `compose.yml:9`
-    place: String,
-    /// The placeholder that starts there: `{{ node_id }}`.
-    placeholder: Option<String>,
-    other_places: BTreeSet<String>,
-    pub(super) cause: String,
-    /// The cause without the name of its node.
-    for_any_node: String,
-    advice: Advice,
-    /// What to try first; empty if there is only the last resort.
-    pub(super) remedy: String,
-    pub(super) last_resort: Option<NodeFiles>,
-    /// Only certain settings are unknown, which does not explain an unknown cluster id.
-    is_about_values: bool,
-    /// A file that Compose needs does not exist, which is the nearest cause of any unknown variable.
-    is_missing_file: bool,
-    /// It is about a file or an image, and may hide more than any row says. So it has a note.
-    pub(super) is_unread_input: bool,
-    /// The file that it is about, if that has no node which was checked.
-    pub(super) other_file: Option<FileId>,
-    /// The rule of the finding in which the reader sees all this anyway.
-    pub(super) printed_as: Option<Code>,
+    pub(super) kind: GapKind,
+    pub(super) place: Span,
+    /// The clusters in which it was found.
+    pub(super) clusters: BTreeSet<ClusterRef>,
 }
 
-impl Gap {
-    /// `cause` has its mentions.
-    fn new(place: String, cause: &str, advice: Advice, names: &Names<'_>) -> Gap {
-        let (remedy, last_resort) = match &advice {
-            Advice::Supply(supply) => (supply.first.map(Step::text).unwrap_or_default(), supply.last_resort),
-            Advice::Values(only) => {
-                let (what, name) = only.as_deref().map_or(("them", "NAME"), |name| ("it", name));
-                (format!("Set {what} in .env, or pass --env {name}=VALUE."), None)
-            }
-            Advice::Example(file) => (copy_dotenv_example(file), None),
-            Advice::Own(text) => (text.clone(), None),
-        };
-        let for_any_node = renamed(cause, |_| Mention::default());
-        // A node that is only a file, such as `server`, has no name that its owner would know.
-        let is_file = |name: &str| {
-            ["server", "configmap"].contains(&own_name(name))
-                || path::file_name(&place).starts_with(&format!("{}:", own_name(name)))
-        };
-        let cause = match Vec::from_iter(names_in(cause)).as_slice() {
-            [only] if jinja::is_template(only) => renamed(cause, |_| Mention { name: "each node", id: "" }),
-            [only] if is_file(only) => renamed(cause, |_| Mention { name: "this node", id: "" }),
-            // A name such as `broker` would be read as a word, and `k8s/bus` as a path.
-            [only] if names.get(only).chars().all(char::is_alphabetic) || names.get(only).contains('/') => {
-                let quoted = format!("`{}`", own_name(names.get(only)));
-                renamed(cause, |_| Mention { name: &quoted, id: "" })
-            }
-            _ => names.shorten(cause),
-        };
-        let [cause, remedy] = [cause, names.shorten(&remedy)].map(|text| plain(&text).into_owned());
-        Gap {
-            place,
-            placeholder: None,
-            other_places: BTreeSet::new(),
-            cause,
-            for_any_node,
-            advice,
-            remedy,
-            last_resort,
-            is_about_values: false,
-            is_missing_file: false,
-            is_unread_input: false,
-            other_file: None,
-            printed_as: None,
-        }
-    }
+/// The position of a gap in [`Gaps`].
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct GapId(usize);
 
-    pub(super) fn step(&self) -> Option<Step> {
-        self.advice.step()
-    }
-
-    /// What was not checked: `the image`, `parts of compose.yml`.
-    pub(super) fn subject(&self) -> String {
-        if matches!(self.step(), Some(Step::DescribeImage | Step::NameDockerfile)) {
-            return "the image".to_owned();
-        }
-        match self.place.rsplit_once(':') {
-            Some((file, line)) if line.parse::<u32>().is_ok() => format!("parts of {file}"),
-            _ => self.place.clone(),
-        }
-    }
-
-    /// Its places and its cause, in sentences.
-    pub(super) fn describe(&self) -> String {
-        format!("{}: {}.{}", self.first_place(), self.cause, self.further_places())
-    }
-
-    /// The same, to go on with a sentence.
-    pub(super) fn as_clause(&self, needs_place: bool) -> String {
-        let place = if needs_place { format!(" ({})", self.first_place()) } else { String::new() };
-        format!("{}{place}.{}", self.cause, self.further_places())
-    }
-
-    /// Its kind in a few words, for a verdict that leaves the rest to a row or a note.
-    pub(super) fn in_brief(&self) -> Option<&'static str> {
-        Some(match (&self.advice, self.step()) {
-            (Advice::Values(Some(_)), _) => "a variable has no value",
-            (Advice::Values(None), _) | (_, Some(Step::SetVariables)) => "some variables have no value",
-            (Advice::Example(_), _) => ".env is missing",
-            (_, Some(Step::AddMissingFile)) => "a file is missing",
-            (_, Some(Step::PinChartVersion)) => "the Helm chart version is not known",
-            (_, Some(Step::FillTemplate | Step::FillText)) => "the settings contain placeholders",
-            (_, Some(Step::DescribeImage | Step::NameDockerfile)) => "it does not know the image",
-            _ if self.is_missing_file => "a file is missing",
-            _ if self.other_file.is_some() => "a related file could not be checked",
-            (_, step) if self.is_unread_input || step.is_none() => "some settings are not known",
-            _ => return None,
-        })
-    }
-
-    fn first_place(&self) -> String {
-        let marked = self.placeholder.as_ref().filter(|text| !self.cause.contains(*text));
-        self.place.clone() + &marked.map(|text| format!(", at `{text}`")).unwrap_or_default()
-    }
-
-    fn further_places(&self) -> String {
-        let others = Vec::from_iter(self.other_places.iter().filter(|other| **other != self.place).cloned());
-        let others = match others.len() {
-            0 => return String::new(),
-            all if all > MOST_PLACES + 1 => list(others.into_iter(), MOST_PLACES),
-            _ => all_of(others),
-        };
-        format!(" The same applies to {others}.")
-    }
-
-    fn of_variables(place: String, names: &[String]) -> Gap {
-        let (cause, only) = match names {
-            [only] => (format!("the variable {only} has no value"), Some(only.clone())),
-            several => (format!("the variables {} have no value", join_names(several)), None),
-        };
-        Gap::new(place, &cause, Advice::Values(only), &Names::default())
-    }
-
-    /// Does its remedy include `supply`?
-    fn covers(&self, supply: Supply) -> bool {
-        let Supply { first, last_resort: last } = supply;
-        let is_for_disk = last == Some(NodeFiles::Meta);
-        (first.is_none() || first == self.advice.step())
-            && last <= self.last_resort
-            && !(is_for_disk && self.is_about_values)
-    }
+/// What could not be checked in one cluster.
+#[derive(Default)]
+pub(super) struct ClusterGaps {
+    /// The checks that could not run, each with its cause.
+    pub(super) of_checks: Vec<(FoundingCheck, GapId)>,
+    /// The cause of an unknown verdict.
+    pub(super) of_verdict: Option<GapId>,
+    /// These, and the gaps in its files that no check needs.
+    pub(super) all: Vec<GapId>,
 }
 
-/// A gap is known by its position in `all`.
+/// A cluster with what could not be checked in it.
+pub(super) type Ranked<'s> = (Standing<'s>, ClusterGaps);
+
+/// The gaps of a run.
 pub(super) struct Gaps<'r> {
-    pub(super) all: Vec<Gap>,
-    /// True if `--hints` shows each gap that is a finding. A baseline may hide some.
-    pub(super) are_hints: bool,
-    /// How many of them are findings. These come first.
-    pub(super) reported: usize,
-    pub(super) has_nodes: bool,
-    pub(super) views: Views<'r>,
-    by_line: HashMap<(FileId, usize), Vec<usize>>,
-    by_cluster: HashMap<ClusterRef, Vec<usize>>,
-    /// The example of `.env` that sets a variable in each line.
+    report: &'r Report,
+    all: Vec<Gap>,
+    /// The innermost folder that has all files of the run.
+    top_folder: &'r str,
+    /// The gap that a finding reports in each line.
+    by_line: HashMap<(FileId, usize), GapId>,
+    by_cluster: HashMap<ClusterRef, Vec<GapId>>,
+    /// The gap of each chart that was not rendered, by the folder of its templates.
+    unrendered_templates: HashMap<String, GapId>,
+    /// The first gap for a release of Bitnami's chart without a version.
+    unknown_chart_version: Option<GapId>,
+    /// The example of the missing `.env` that sets a variable in each line.
     examples: HashMap<(FileId, usize), &'r str>,
-    by_words: HashMap<(String, Advice, Option<Code>), usize>,
+    /// The unset variables on which a setting in each file depends.
+    variables_by_file: HashMap<FileId, Vec<String>>,
+    /// The unset variables in each line.
+    variables_by_line: HashMap<(FileId, usize), Vec<String>>,
 }
 
 impl<'r> Gaps<'r> {
-    /// Those that findings report. The reader sees the findings from the severity `printed` on.
-    pub(super) fn of(report: &'r Report, printed: Option<Severity>) -> Gaps<'r> {
-        let listed = report.diagnostics.iter().filter(|finding| finding.code == Code::KL903);
-        let listed = HashSet::from_iter(listed.map(|finding| finding.primary.span));
-        let is_listed =
-            |finding: &Diagnostic| finding.code != Code::KL903 || listed.contains(&finding.primary.span);
-        let is_printed = |finding: &Diagnostic| {
-            printed.is_some_and(|least| finding.severity >= least) && is_listed(finding)
-        };
-
+    /// Starts with the gaps that findings report.
+    pub(super) fn of(report: &'r Report) -> Gaps<'r> {
         let mut gaps = Gaps {
+            report,
             all: Vec::new(),
-            are_hints: report.unread.iter().all(is_listed),
-            reported: 0,
-            has_nodes: report.node_count() > 0,
-            views: Views::new(&report.sources),
+            top_folder: common_folder(report.files.iter().map(|file| file.path.as_str())),
             by_line: HashMap::default(),
             by_cluster: HashMap::default(),
+            unrendered_templates: HashMap::default(),
+            unknown_chart_version: None,
             examples: examples_by_line(report),
-            by_words: HashMap::default(),
+            variables_by_file: HashMap::default(),
+            variables_by_line: HashMap::default(),
         };
-        let others =
-            report.diagnostics.iter().filter(|finding| finding.code != Code::KL903 && is_gap(finding));
-        let (of_variables, others): (Vec<_>, Vec<_>) = report
-            .unread
-            .iter()
-            .chain(others)
-            .partition(|finding| !is_printed(finding) && !gaps.variables_of(finding).is_empty());
-        if of_variables.is_empty() && others.is_empty() {
+        report.diagnostics.iter().for_each(|finding| gaps.add_variable(finding));
+
+        // `unread` also has the findings of KL903 that a baseline hides.
+        let others = report.diagnostics.iter().filter(|finding| finding.code != Code::KL903);
+        let mut findings =
+            Vec::from_iter(report.unread.iter().chain(others).filter(|finding| finding.gap.is_some()));
+        if findings.is_empty() {
             return gaps;
         }
 
+        // Causes come first: a chart before its templates, and a file before its nodes.
+        findings.order_by_key(|finding| {
+            (finding.gap != Some(GapKind::UnrenderedChart), !finding.nodes.is_empty())
+        });
         let members = Members::new(report);
-        let mut by_file = Groups::default();
-        of_variables.into_iter().for_each(|finding| by_file.add(finding.primary.span.file, finding));
-        for findings in by_file.into_values() {
-            let gap = gaps.add_variables(&findings);
-            findings.iter().for_each(|finding| gaps.link(gap, finding, &members.clusters(finding, report)));
+        for finding in findings {
+            // A file that is missing for another service says nothing about the nodes next to it.
+            let clusters =
+                if finding.code == Code::KL903 { members.clusters(finding, report) } else { BTreeSet::new() };
+            gaps.add_finding(finding, &clusters);
         }
-
-        // What a file lacks may be the cause of what its nodes lack, so it comes first.
-        let (of_files, of_nodes): (Vec<_>, Vec<_>) =
-            others.into_iter().partition(|finding| finding.nodes.is_empty());
-        let mut causes = HashMap::default();
-        for finding in of_files.into_iter().chain(of_nodes) {
-            let (place, advice) = (finding.primary.span, advice(finding));
-            let known = match advice.step() {
-                Some(Step::SetVariables) => gaps.in_line(place).first(),
-                Some(Step::PinChartVersion) if !finding.nodes.is_empty() => causes.get(&advice),
-                _ => None,
-            };
-            let gap = known.copied().unwrap_or_else(|| {
-                let (cause, names) = (finding.marked(&finding.message), members.short_names(finding, report));
-                let printed_as = is_printed(finding).then_some(finding.code);
-                let is_about_values = matches!(finding.remedy, Some(Remedy::ForValues(_)));
-                gaps.add(Gap {
-                    printed_as,
-                    is_about_values,
-                    is_missing_file: finding.code == Code::KL009,
-                    is_unread_input: true,
-                    other_file: (finding.code == Code::KL903 && finding.nodes.is_empty())
-                        .then_some(place.file),
-                    ..gaps.new_at(place, cause, advice.clone(), names)
-                })
-            });
-            causes.entry(advice).or_insert(gap);
-            gaps.link(gap, finding, &members.clusters(finding, report));
-        }
-        gaps.reported = gaps.all.len();
         gaps
     }
 
-    /// The gaps in the files of a cluster, whether or not a check needs what they hide.
-    pub(super) fn of_cluster(&self, at: ClusterRef) -> &[usize] {
-        self.by_cluster.get(&at).map_or(&[], Vec::as_slice)
-    }
-
-    /// The gap behind `what` a check lacks: one in that line or in that cluster which the same advice closes, or else a new one.
-    pub(super) fn behind(
-        &mut self,
-        at: ClusterRef,
-        names: &Names<'_>,
-        what: &str,
-        place: Span,
-        supply: Supply,
-    ) -> usize {
-        let covers = |gap: &&usize| self.all.get(**gap).is_some_and(|gap| gap.covers(supply));
-        let needs_variables = supply.first == Some(Step::SetVariables);
-        let fits_any = needs_variables || supply.first.is_none();
-        // Advice to check by hand may come with other values for each cluster.
-        let supplies = supply.last_resort.is_some();
-        let in_line = self
-            .in_line(place)
-            .iter()
-            .find(|gap| fits_any || **gap < self.reported || supplies && covers(gap));
-        if let Some(gap) = in_line.or_else(|| self.of_cluster(at).iter().find(covers)) {
-            return *gap;
+    fn add_variable(&mut self, finding: &Diagnostic) {
+        let Some((usage, name)) = finding.variable_use.zip(finding.keys.first()) else { return };
+        if usage == VariableUse::Setting {
+            self.variables_by_file.entry(finding.primary.span.file).or_default().push(name.clone());
         }
-
-        let is_missing_file = |gap: &&usize| self.all.get(**gap).is_some_and(|gap| gap.is_missing_file);
-        if supply.first.is_none()
-            && self.views.sources.text(self.views.sources.origin(place)).starts_with('$')
-            && let Some(gap) = self.of_cluster(at).iter().find(is_missing_file)
-        {
-            return *gap;
-        }
-
-        let variables = if needs_variables { self.variables_at(place) } else { Vec::new() };
-        let gap = self.add(match variables.as_slice() {
-            [] => self.new_at(place, what, Advice::Supply(supply), names),
-            variables => {
-                self.of_example(place).unwrap_or_else(|| Gap::of_variables(self.views.line(place), variables))
-            }
-        });
-        self.by_line.entry(self.views.sources.line(place)).or_default().push(gap);
-        gap
-    }
-
-    fn new_at(&self, place: Span, cause: &str, advice: Advice, names: &Names<'_>) -> Gap {
-        if let Some(gap) = self.of_example(place) {
-            return gap;
-        }
-        let written = self.views.sources.origin(place);
-        let text = self.views.sources.text(written);
-        let is_harmless = || self.views.secrets.touching(written.file, written.range()).is_empty();
-        let placeholder = (is_placeholder(&text) && is_harmless()).then(|| text.into_owned());
-        Gap { placeholder, ..Gap::new(self.views.line(place), cause, advice, names) }
-    }
-
-    /// The gap in a line whose variable is only set in an example of `.env`.
-    fn of_example(&self, place: Span) -> Option<Gap> {
-        let advice = Advice::Example((*self.examples.get(&self.views.sources.line(place))?).to_owned());
-        let cause = "some variables have no value, because .env is missing";
-        Some(Gap::new(self.views.line(place), cause, advice, &Names::default()))
-    }
-
-    fn in_line(&self, place: Span) -> &[usize] {
-        self.by_line.get(&self.views.sources.line(place)).map_or(&[], Vec::as_slice)
-    }
-
-    /// One that only differs from another in its node and its place is the same gap.
-    fn add(&mut self, gap: Gap) -> usize {
-        let words = (gap.for_any_node.clone(), gap.advice.clone(), gap.printed_as);
-        let at = *self.by_words.entry(words).or_insert(self.all.len());
-        match self.all.get_mut(at) {
-            Some(known) => _ = known.other_places.insert(gap.place),
-            None => self.all.push(gap),
-        }
-        at
-    }
-
-    /// The variables of one file are one gap.
-    fn add_variables(&mut self, findings: &[&Diagnostic]) -> usize {
-        let of_examples =
-            Option::from_iter(findings.iter().map(|finding| self.of_example(finding.primary.span)));
-        if let Some(gap) = of_examples.and_then(|all: Vec<Gap>| all.into_iter().next()) {
-            return self.add(gap);
-        }
-
-        let mut seen = HashSet::default();
-        let names = findings.iter().flat_map(|finding| self.variables_of(finding));
-        let names = Vec::from_iter(names.filter(|name| seen.insert(name.clone())));
-        let place = findings.first().map(|first| self.views.line(first.primary.span)).unwrap_or_default();
-        self.add(Gap::of_variables(place, &names))
-    }
-
-    fn link(&mut self, gap: usize, finding: &Diagnostic, clusters: &BTreeSet<ClusterRef>) {
         for (label, _) in finding.labels() {
-            self.by_line.entry(self.views.sources.line(label.span)).or_default().push(gap);
-        }
-        // Such a variable may as well be for another service in the file.
-        if finding.remedy == Some(Remedy::Variable) {
-            return;
-        }
-        for at in clusters {
-            let own = self.by_cluster.entry(*at).or_default();
-            own.extend((own.last() != Some(&gap)).then_some(gap));
+            self.variables_by_line
+                .entry(self.report.sources.line(label.span))
+                .or_default()
+                .push(name.clone());
         }
     }
 
-    /// The variables that a finding needs values for; empty if it needs something else.
-    fn variables_of(&self, finding: &Diagnostic) -> Vec<String> {
-        match finding.remedy {
-            Some(Remedy::Variable) => Vec::from_iter(finding.keys.first().cloned()),
-            Some(Remedy::ImageVariables) => self.variables_at(finding.primary.span),
-            _ => Vec::new(),
+    fn add_finding(&mut self, finding: &Diagnostic, clusters: &BTreeSet<ClusterRef>) {
+        let (Some(kind), place) = (&finding.gap, finding.primary.span) else { return };
+        // Each release without a version has its own place.
+        let is_release = finding.nodes.is_empty() && kind.lacks_chart_version();
+        let of_chart = if is_release { None } else { self.of_chart(kind, place) };
+        let id = of_chart.unwrap_or_else(|| self.add(kind, place, clusters.clone()));
+        for (label, _) in finding.labels() {
+            self.by_line.entry(self.report.sources.line(label.span)).or_insert(id);
+        }
+        for cluster in clusters {
+            self.by_cluster.entry(*cluster).or_default().push(id);
         }
     }
 
-    fn variables_at(&self, place: Span) -> Vec<String> {
-        variables_in(&self.views.value("image", &self.views.sources.text(place), Some(place)))
+    /// Returns the gap of the Helm chart that is the cause of another gap at `place`.
+    fn of_chart(&self, kind: &GapKind, place: Span) -> Option<GapId> {
+        if kind.lacks_chart_version() {
+            return self.unknown_chart_version;
+        }
+        let mut folders = path::folders_above(self.report.sources.name(place.file));
+        folders.find_map(|folder| self.unrendered_templates.get(folder)).copied()
     }
+
+    pub(super) fn ids(&self) -> impl Iterator<Item = GapId> + use<> {
+        (0..self.all.len()).map(GapId)
+    }
+
+    pub(super) fn get(&self, id: GapId) -> Option<&Gap> {
+        self.all.get(id.0)
+    }
+
+    /// The name of its kind: `unknown image`.
+    pub(super) fn title(&self, id: GapId) -> &'static str {
+        self.get(id).map_or("", |gap| gap.kind.title())
+    }
+
+    /// Returns `true` if a finding reports a gap in the files of this cluster.
+    pub(super) fn are_in(&self, cluster: ClusterRef) -> bool {
+        self.by_cluster.contains_key(&cluster)
+    }
+
+    /// Finds the cause of each unknown answer of a cluster, and of its verdict.
+    pub(super) fn of_cluster(&mut self, standing: &Standing<'_>) -> ClusterGaps {
+        let does_not_run = matches!(standing.fate(), Some(Fate::Fails | Fate::NodesDoNotStart));
+        let mut of_checks = Vec::new();
+        for answer in standing.checks().filter(|answer| answer.status == Status::Unknown) {
+            let Some((place, kind)) = answer.span.zip(answer.gap.as_ref()) else { continue };
+            let waits_for_fix = answer.waits_for_fix && standing.grade < Grade::Unknown
+                || does_not_run && kind.needs_running_nodes();
+            if !waits_for_fix {
+                of_checks.push((answer.check, self.root_cause(standing.at, kind, place)));
+            }
+        }
+
+        let forecast = standing.forecast().filter(|forecast| forecast.fate == Fate::Unknown);
+        let of_verdict = match forecast.and_then(|forecast| forecast.reason.as_ref()) {
+            Some(Reason::Gap { kind, place, .. }) => Some(self.root_cause(standing.at, kind, *place)),
+            Some(Reason::Brief(_)) => {
+                of_checks.iter().find(|(check, _)| is_about_quorum(*check)).map(|(_, id)| *id)
+            }
+            _ => None,
+        };
+
+        let in_files = self.by_cluster.get(&standing.at).into_iter().flatten().copied();
+        let all = distinct(of_verdict.into_iter().chain(of_checks.iter().map(|(_, id)| *id)).chain(in_files));
+        ClusterGaps { of_checks, of_verdict, all }
+    }
+
+    /// Returns a known gap that explains what is unknown at `place`, or else a new one.
+    fn root_cause(&mut self, cluster: ClusterRef, kind: &GapKind, place: Span) -> GapId {
+        let in_line = self.by_line.get(&self.report.sources.line(place)).copied();
+        if let Some(id) = in_line.or_else(|| self.of_chart(kind, place)) {
+            return id;
+        }
+
+        let known = self.by_cluster.get(&cluster).map_or(&[][..], Vec::as_slice);
+        let explains = |id: &&GapId| self.get(**id).is_some_and(|gap| gap.kind.explains(kind));
+        if let Some(id) = known.iter().find(explains) {
+            return *id;
+        }
+
+        let id = self.add(kind, place, BTreeSet::from([cluster]));
+        self.by_cluster.entry(cluster).or_default().push(id);
+        id
+    }
+
+    fn add(&mut self, kind: &GapKind, place: Span, clusters: BTreeSet<ClusterRef>) -> GapId {
+        let kind = self.because_of_variables(kind, place).unwrap_or_else(|| kind.clone());
+
+        let id = GapId(self.all.len());
+        if kind == GapKind::UnrenderedChart {
+            let chart = path::parent(self.report.sources.name(place.file));
+            self.unrendered_templates.insert(path::child(chart, "templates"), id);
+        } else if kind.lacks_chart_version() {
+            self.unknown_chart_version.get_or_insert(id);
+        }
+        self.all.push(Gap { kind, place, clusters });
+        id
+    }
+
+    /// Returns the kind of a gap at `place` that is only there because variables have no value.
+    fn because_of_variables(&self, kind: &GapKind, place: Span) -> Option<GapKind> {
+        let line = self.report.sources.line(place);
+        if let Some(example) = self.examples.get(&line) {
+            return Some(GapKind::MissingDotenv((*example).to_owned()));
+        }
+
+        let in_line = || self.variables_by_line.get(&line);
+        let mut names = match kind {
+            GapKind::UnsetVariables(names) => names.clone(),
+            // As in `env_file: ${STAGE}.env`.
+            GapKind::SettingsElsewhere | GapKind::Placeholder(_) => in_line()?.clone(),
+            // As in `command: ${START}`. A variable inside a script is not what keeps it from being followed.
+            GapKind::StartScript if self.report.sources.text(place).starts_with('$') => in_line()?.clone(),
+            _ => return None,
+        };
+        // With only the first variable of a file, the next run would ask for another.
+        names.extend(self.variables_by_file.get(&place.file).into_iter().flatten().cloned());
+        Some(GapKind::UnsetVariables(distinct(names)))
+    }
+
+    /// Where to save the files of the running nodes of a `cluster`, or of those that no file defines.
+    pub(super) fn saved_nodes(&self, cluster: Option<ClusterRef>) -> SavedNodes<'r> {
+        let Some(cluster) = cluster.and_then(|at| self.report.clusters.get(at)) else {
+            return SavedNodes { folder: self.top_folder, node: None };
+        };
+        // Saved files may stand in for the partly known nodes of another cluster below their folder. The hosts of an inventory are
+        // matched by name, and Ansible would read files in the folder of an inventory.
+        let folder = if self.report.cluster_count() > 1 && cluster.inventory.is_none() {
+            let own =
+                common_folder(cluster.node_places.iter().map(|place| self.report.sources.name(place.file)));
+            // Helm would render them, and a role's templates are not the cluster's.
+            let templates = path::upwards(own).find(|folder| path::file_name(folder) == "templates");
+            templates.map_or(own, path::parent)
+        } else {
+            self.top_folder
+        };
+        SavedNodes { folder, node: name_of_running_node(cluster) }
+    }
+}
+
+/// The names in the advice to save the files of running nodes.
+pub(super) struct SavedNodes<'r> {
+    /// The folder that gets `kraftlint-nodes`.
+    pub(super) folder: &'r str,
+    /// The name of one service, pod or host.
+    pub(super) node: Option<&'r str>,
+}
+
+fn common_folder<'f>(files: impl Iterator<Item = &'f str>) -> &'f str {
+    files.map(path::parent).reduce(|all, one| path::common(all, one)).unwrap_or_default()
+}
+
+/// The cluster id and the message sizes never leave a verdict unknown.
+pub(super) fn is_about_quorum(check: FoundingCheck) -> bool {
+    !matches!(check, FoundingCheck::ClusterId | FoundingCheck::MessageSizes)
+}
+
+fn name_of_running_node(cluster: &Cluster) -> Option<&str> {
+    let node = cluster.nodes.first()?;
+    let name = own_name(&node.name);
+    // The pods of an operator or a chart may have other names than kraftlint gives them.
+    let is_by_operator = cluster.forecast.as_ref().is_some_and(|forecast| forecast.operator.is_some());
+    let is_made_up = name.starts_with(UNNAMED_RELEASE) || name.contains(['#', '<']) || name == "Dockerfile";
+    (cluster.has_named_nodes && !is_by_operator && !is_made_up).then_some(name)
 }
 
 fn examples_by_line(report: &Report) -> HashMap<(FileId, usize), &str> {
-    let all = report
-        .clusters
-        .iter()
-        .flat_map(|cluster| &cluster.forecast)
-        .flat_map(|forecast| &forecast.set_in_examples);
-    all.map(|(place, file)| (report.sources.line(*place), file.as_str())).collect()
-}
-
-/// Does it report something that kraftlint does not know? A file that is missing for certain is a fault.
-fn is_gap(finding: &Diagnostic) -> bool {
-    let is_missing = finding.code == Code::KL009 || finding.remedy == Some(Remedy::Variable);
-    finding.code == Code::KL903 || is_missing && finding.severity == Severity::Info
-}
-
-fn advice(gap: &Diagnostic) -> Advice {
-    match (gap.remedy, gap.advice().as_slice()) {
-        (Some(Remedy::Advice(supply) | Remedy::ForValues(supply)), _) => Advice::Supply(supply),
-        // It first says what fails without the file, which may well be there on the user's machine.
-        (_, [_, steps @ ..]) if gap.code == Code::KL009 && !steps.is_empty() => {
-            Advice::Own(HelpPart::join(steps))
-        }
-        _ => Advice::Own(gap.marked(&gap.help).to_owned()),
-    }
-}
-
-/// Is it only the name of a variable in braces? Anything more, such as a default, may be a secret.
-fn is_placeholder(text: &str) -> bool {
-    let between = |open, close| text.strip_prefix(open)?.strip_suffix(close);
-    let name = between("{{", "}}").or(between("${", "}")).unwrap_or_default().trim_matches(' ');
-    (1..=LONGEST_NAME).contains(&name.len())
-        && name.chars().all(|c| c.is_ascii_alphanumeric() || "_.".contains(c))
-}
-
-/// The names of variables in `text`: `${NAME}`, `$NAME`.
-fn variables_in(text: &str) -> Vec<String> {
-    let name = |rest: &str| {
-        let rest = rest.trim_start_matches('{');
-        let end = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(rest.len());
-        rest.get(..end).filter(|name| !name.is_empty()).map(str::to_owned)
-    };
-    text.split('$').skip(1).filter_map(name).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_a_bare_name_is_quoted() {
-        assert!(is_placeholder("{{ kafka.node_id }}") && is_placeholder("${ID}"));
-        assert!(
-            !is_placeholder("${PASS:-hunter2}")
-                && !is_placeholder("{{ 'hunter2' }}")
-                && !is_placeholder("ID")
-        );
-    }
-
-    #[test]
-    fn variables_are_found_in_text() {
-        assert_eq!(variables_in("${A}/x:$B_2 $"), ["A", "B_2"]);
-    }
+    let forecasts = report.clusters.iter().flat_map(|cluster| &cluster.forecast);
+    let examples = forecasts.flat_map(|forecast| &forecast.set_in_examples);
+    examples.map(|(place, file)| (report.sources.line(*place), file.as_str())).collect()
 }

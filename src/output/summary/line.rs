@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::overview::Summary;
 use super::totals::used_files;
-use super::{Depth, Row};
+use super::{Depth, Findings, Grade, Reader, Row};
 use crate::names::{ClusterNames, Names};
 use crate::output::{count, list, noun, plain};
 use engine::diagnostic::Severity;
@@ -20,14 +20,14 @@ pub fn summary(report: &Report) -> String {
     // The formats for programs have a result for each finding.
     line(
         found(&|severity| report.count(severity)),
-        &Summary::of(report, Depth::Glance, Some(Severity::Info)),
+        &Summary::of(report, Reader::new(Depth::Glance, Findings::Above)),
         report,
     )
 }
 
 /// The same line for people, to whom a fault that several nodes share counts once.
 pub(crate) fn summary_of_faults(report: &Report) -> String {
-    line_with_faults(&Summary::of(report, Depth::Glance, Some(Severity::Info)), report)
+    line_with_faults(&Summary::of(report, Reader::new(Depth::Glance, Findings::Above)), report)
 }
 
 fn line_with_faults(summary: &Summary<'_>, report: &Report) -> String {
@@ -37,20 +37,20 @@ fn line_with_faults(summary: &Summary<'_>, report: &Report) -> String {
 
 /// That line, and one for each cluster and each gap.
 pub(crate) fn with_verdicts(report: &Report) -> Vec<String> {
-    let summary = Summary::of(report, Depth::Glance, Some(Severity::Info));
+    let summary = Summary::of(report, Reader::new(Depth::Glance, Findings::Above));
     let mut lines = vec![line_with_faults(&summary, report)];
     for list in &summary.clusters {
         lines.push(list.headline());
-        for row in list.rows.iter().filter(|row| !row.gaps.is_empty()) {
+        for row in list.rows.iter().filter(|row| row.grade == Grade::Unknown) {
             let colon = if row.title.is_empty() { "" } else { ": " };
-            lines.push(format!("  {}{colon}{}", row.title, row.text));
+            lines.push(format!("  {}{colon}{}", row.title, row.in_full()));
         }
     }
-    lines.extend(summary.rest.iter().map(Row::with_rules));
-
-    let notes = &summary.notes;
-    lines.extend(notes.items(notes.all()).iter().map(|(title, text)| format!("{title} {text}")));
-    lines.extend(notes.afterword(notes.all()));
+    lines.extend(summary.rest.iter().map(Row::in_full));
+    for entry in &summary.entries {
+        lines.push(format!("{} {}", entry.title, entry.text));
+        lines.push(format!("  {}", entry.help()));
+    }
     lines
 }
 

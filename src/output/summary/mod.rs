@@ -1,13 +1,13 @@
-//! What a run comes to, as data: a checklist for each cluster, notes on what could not be checked, and the totals.
+//! What a run comes to, as data: a checklist for each cluster, entries for what could not be checked, and the totals.
 //!
 //! The terminal, `show`, Markdown, HTML and the playground only lay it out. Its texts are plain, and have short names.
 
 mod checklist;
 mod closing;
-mod draft;
+mod entries;
+mod facts;
 mod gaps;
 mod line;
-mod notes;
 mod overview;
 mod problems;
 mod standing;
@@ -15,18 +15,17 @@ pub(super) mod terminal;
 mod totals;
 mod verdict;
 
-use std::ops::Range;
-
 use super::all_of;
 use engine::cluster::ClusterRef;
-use engine::diagnostic::{Code, Diagnostic, Severity};
+use engine::diagnostic::{Code, Severity};
 use reading::source::Span;
+use verdict::Verdict;
 
 pub use closing::closing;
 pub(crate) use closing::{Run, closing_after, is_about_harm, not_checked};
+pub(super) use entries::{Entry, NOT_CHECKED};
 pub use line::summary;
 pub(crate) use line::{summary_of_faults, with_verdicts};
-pub(super) use notes::{NOT_CHECKED, Notes};
 pub(super) use overview::Summary;
 pub(super) use totals::used_files;
 
@@ -41,25 +40,28 @@ pub(super) enum Depth {
     Everything,
 }
 
+/// Where the reader sees the errors and warnings.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Findings {
+    Above,
+    /// They follow the summary, or stand beside it.
+    Nearby,
+    /// They are too far away for the summary to only count them.
+    Elsewhere,
+}
+
 /// What a reader wants to know, and what the reader sees beside the summary.
 #[derive(Clone, Copy)]
 pub(super) struct Reader {
     pub(super) depth: Depth,
-    /// The findings from this severity on are printed.
-    pub(super) printed: Option<Severity>,
-    /// They are too far away for the summary to only name them.
-    pub(super) needs_sentences: bool,
-    /// Even for a gap that has another remedy.
-    pub(super) wants_last_resort: bool,
+    pub(super) findings: Findings,
+    /// An entry has every place of its kind of gap, and not only the first.
+    pub(super) lists_all_places: bool,
 }
 
 impl Reader {
-    pub(super) fn new(depth: Depth, printed: Option<Severity>) -> Reader {
-        Reader { depth, printed, needs_sentences: false, wants_last_resort: depth == Depth::Everything }
-    }
-
-    fn has_read(self, finding: &Diagnostic) -> bool {
-        !self.needs_sentences && self.printed.is_some_and(|least| finding.severity >= least)
+    pub(super) fn new(depth: Depth, findings: Findings) -> Reader {
+        Reader { depth, findings, lists_all_places: false }
     }
 }
 
@@ -68,6 +70,8 @@ impl Reader {
 pub(super) enum Grade {
     Error,
     Warning,
+    /// There is a problem, but its finding is only a hint or is ignored.
+    Note,
     Unknown,
     Good,
     /// There is nothing to judge.
@@ -76,7 +80,11 @@ pub(super) enum Grade {
 
 impl Grade {
     pub(super) fn of(severity: Severity) -> Grade {
-        if severity == Severity::Error { Grade::Error } else { Grade::Warning }
+        match severity {
+            Severity::Error => Grade::Error,
+            Severity::Warning => Grade::Warning,
+            Severity::Info => Grade::Note,
+        }
     }
 
     /// In ASCII, an `x` could be taken for a tick.
@@ -84,6 +92,7 @@ impl Grade {
         let (unicode, ascii) = match self {
             Grade::Error => ("✗", "FAIL"),
             Grade::Warning => ("!", "WARN"),
+            Grade::Note => ("i", "note"),
             Grade::Unknown => ("?", "?"),
             Grade::Good => ("✓", "ok"),
             Grade::Skipped => ("-", "-"),
@@ -97,7 +106,7 @@ impl Grade {
             Grade::Error => "error",
             Grade::Warning => "warning",
             Grade::Good => "good",
-            Grade::Unknown | Grade::Skipped => "hint",
+            Grade::Note | Grade::Unknown | Grade::Skipped => "hint",
         }
     }
 }
@@ -115,44 +124,45 @@ pub(super) struct Checklist {
     pub(super) size: String,
     /// `3.9.1`; empty if it is not known.
     pub(super) release: String,
-    /// What the verdict has before its subject, which is mostly nothing.
-    lead: &'static str,
-    /// `will not form: no broker can join it`
-    verdict: String,
-    /// The same without a remedy or a reference to a note.
-    gist: String,
+    verdict: Verdict,
     pub(super) rows: Vec<Row>,
-    /// The notes that no earlier checklist refers to.
-    pub(super) notes: Range<usize>,
+    /// What could not be checked in it. At a glance, the summary has these for all clusters.
+    pub(super) entries: Vec<Entry>,
     /// What still works if nodes fail.
     pub(super) tolerance: Vec<String>,
 }
 
 impl Checklist {
-    /// `prod (3 nodes, Kafka 3.9.1) should form.` Its `names` and other `words` get their markup.
+    /// `prod (3 nodes, Kafka 3.9.1) should form a cluster.` Its `names` and other `words` get their markup.
     pub(super) fn headline_with(
         &self,
         names: &dyn Fn(&str) -> String,
         words: &dyn Fn(&str) -> String,
     ) -> String {
         let kafka = if self.release.is_empty() { "" } else { ", Kafka " };
-        let stop = if self.verdict.ends_with('.') { "" } else { "." };
-        self.about(&format!("{}{kafka}{}", self.size, self.release), names, words) + stop
+        let stop = if self.verdict.is_unknown { "" } else { "." };
+        let subject = all_of(self.names().map(|name| names(name)));
+        self.about(&subject, &format!("{}{kafka}{}", self.sizes(), self.release), words) + stop
     }
 
     pub(super) fn headline(&self) -> String {
         self.headline_with(&str::to_owned, &str::to_owned)
     }
 
-    /// The same for a list: `prod (3 nodes) should form`.
-    pub(super) fn entry(&self, names: &dyn Fn(&str) -> String, words: &dyn Fn(&str) -> String) -> String {
-        self.about(&self.size, names, words)
+    /// The same for a list: `prod (3 nodes) should form a cluster`.
+    pub(super) fn item(&self, names: &dyn Fn(&str) -> String, words: &dyn Fn(&str) -> String) -> String {
+        self.about(&all_of(self.names().map(|name| names(name))), &self.sizes(), words)
     }
 
-    /// `the 3 setups below (1 node each) should start`, for a layout that lists the names below the verdict.
-    fn entry_without_names(&self) -> String {
-        let facts = if self.size.is_empty() { String::new() } else { format!(" ({})", self.size) };
-        format!("{}the {} setups below{facts} {}", self.lead, self.names().count(), self.verdict)
+    /// `the 3 clusters below (1 node each) should start`, for a layout that lists the names below the verdict.
+    fn item_without_names(&self) -> String {
+        self.about(&format!("the {} clusters below", self.names().count()), &self.sizes(), &str::to_owned)
+    }
+
+    /// `This setup should form a cluster.`
+    pub(super) fn caption(&self) -> String {
+        let subject = if self.verdict.is_unknown { "kraftlint" } else { "This setup" };
+        format!("{subject} {}.", self.verdict())
     }
 
     /// The names of all clusters that share this checklist.
@@ -160,22 +170,44 @@ impl Checklist {
         [&self.name].into_iter().chain(&self.others)
     }
 
-    fn about(&self, facts: &str, names: &dyn Fn(&str) -> String, words: &dyn Fn(&str) -> String) -> String {
-        let subject = all_of(self.names().map(|name| names(name)));
+    fn sizes(&self) -> String {
+        let each = if self.others.is_empty() || self.size.is_empty() { "" } else { " each" };
+        format!("{}{each}", self.size)
+    }
+
+    fn verdict(&self) -> &str {
+        if self.others.is_empty() { &self.verdict.for_one } else { &self.verdict.for_several }
+    }
+
+    fn about(&self, subject: &str, facts: &str, words: &dyn Fn(&str) -> String) -> String {
         let facts = if facts.is_empty() { String::new() } else { format!(" ({})", words(facts)) };
-        format!("{}{subject}{facts} {}", self.lead, words(&self.verdict))
+        let colon = if self.verdict.is_unknown { ":" } else { "" };
+        format!("{subject}{facts}{colon} {}", words(self.verdict()))
     }
 
-    /// For a reader who sees the name beside it: `should form`.
-    fn without_name(&self) -> String {
-        if self.lead.is_empty() { self.verdict.clone() } else { format!("{}it {}", self.lead, self.verdict) }
+    fn has_same_result(&self, other: &Checklist) -> bool {
+        let words = |row: &Row| (row.grade, row.title.clone(), row.in_full());
+        self.grade == other.grade
+            && self.verdict == other.verdict
+            && self.rows.iter().map(words).eq(other.rows.iter().map(words))
     }
 
-    /// `This setup should form a cluster.`
-    pub(super) fn caption(&self) -> String {
-        let this = if self.lead.is_empty() { "This" } else { "this" };
-        format!("{}{this} setup {}.", self.lead, self.gist)
+    /// Makes it stand for the cluster of `other`, too.
+    fn absorb(&mut self, other: Checklist) {
+        if self.size != other.size {
+            self.size.clear();
+        }
+        self.release.clear();
+        self.others.push(other.name);
     }
+}
+
+/// Why a problem has no error or warning.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Unprinted {
+    Hint,
+    /// A comment, a baseline or the selection of rules hides its finding.
+    Ignored,
 }
 
 /// One marked line.
@@ -185,21 +217,38 @@ pub(super) struct Row {
     pub(super) title: String,
     pub(super) text: String,
     pub(super) rules: Vec<Code>,
+    /// What it is about, for the layouts that show a place in each row.
     pub(super) place: Option<Span>,
-    /// The gaps that it is about. In a finished row, only those that it explains itself, without a note.
-    gaps: Vec<usize>,
+    /// `compose.yml:27`, if the text cannot be understood without it.
+    location: Option<String>,
+    unprinted: Option<Unprinted>,
 }
 
 impl Row {
     fn new(grade: Grade, text: String) -> Row {
-        Row { grade, title: String::new(), text, rules: Vec::new(), place: None, gaps: Vec::new() }
+        Row {
+            grade,
+            title: String::new(),
+            text,
+            rules: Vec::new(),
+            place: None,
+            location: None,
+            unprinted: None,
+        }
     }
 
-    /// `node2 and node3 both have id 2 (KL101)`
-    pub(super) fn with_rules(&self) -> String {
-        match self.rules.as_slice() {
-            [] => self.text.clone(),
-            rules => format!("{} ({})", self.text, all_of(rules.iter().map(|code| code.id()))),
-        }
+    /// `kafka2 and kafka3 both have node id 2 (compose.yml:27, KL101, ignored)`
+    pub(super) fn in_full(&self) -> String {
+        self.text.clone() + &self.brackets(self.location.as_deref(), &|code| code.id().to_owned())
+    }
+
+    /// What follows the text: ` (KL101, ignored)`. `rule` writes the code of a rule.
+    pub(super) fn brackets(&self, location: Option<&str>, rule: &dyn Fn(Code) -> String) -> String {
+        let mut parts = Vec::from_iter(location.map(str::to_owned));
+        parts.extend(self.rules.iter().copied().map(rule));
+        parts.extend(
+            self.unprinted.map(|why| if why == Unprinted::Hint { "hint" } else { "ignored" }.to_owned()),
+        );
+        if parts.is_empty() { String::new() } else { format!(" ({})", parts.join(", ")) }
     }
 }

@@ -1,22 +1,24 @@
 //! Makes the summary of a report: ranks the clusters, and chooses those that get a checklist.
 
-use std::ops::Range;
-
-use super::gaps::Gaps;
-use super::notes::Notes;
+use super::checklist;
+use super::entries::{self, Entry};
+use super::facts::Facts;
+use super::gaps::{GapId, Gaps, Ranked};
 use super::standing::Standing;
-use super::totals::{self, Counts, Totals};
-use super::{Checklist, Depth, Grade, Reader, Row, checklist, draft};
+use super::totals::{Counts, Totals};
+use super::{Checklist, Depth, Grade, Reader, Row};
 use crate::names::ClusterNames;
 use crate::output::full::sections::{Fault, Section, by_cluster, sections};
-use crate::output::{count, list, plain};
+use crate::output::{Views, count, list, plain};
 use engine::diagnostic::Severity;
-use engine::report::{Fate, Report, Status};
+use engine::report::Report;
+use reading::by_name;
+use reading::hash::HashSet;
 use reading::sort::{Order as _, distinct};
+use reading::source::path;
 
-/// At a glance, further clusters are only counted, and so are further gaps that belong to none of those shown.
+/// At a glance, further clusters are only counted.
 pub(super) const MOST_CLUSTERS: usize = 10;
-const MOST_OTHER_GAPS: usize = 3;
 const MOST_FILES: usize = 2;
 
 pub(in crate::output) struct Summary<'r> {
@@ -24,74 +26,60 @@ pub(in crate::output) struct Summary<'r> {
     pub(in crate::output) clusters: Vec<Checklist>,
     /// The clusters that are only counted, and the problems outside of all clusters.
     pub(in crate::output) rest: Vec<Row>,
-    pub(in crate::output) notes: Notes<'r>,
-    /// The notes that no checklist refers to.
-    pub(in crate::output) other_notes: Range<usize>,
+    /// At a glance, all that could not be checked. Otherwise only what belongs to no checklist.
+    pub(in crate::output) entries: Vec<Entry>,
     pub(in crate::output) totals: Totals,
     /// All findings, in the order in which they are printed.
     pub(in crate::output) sections: Vec<Section<'r>>,
 }
 
 impl<'r> Summary<'r> {
-    /// Beside it, the reader sees the findings from the severity `printed` on.
-    pub(in crate::output) fn of(report: &'r Report, depth: Depth, printed: Option<Severity>) -> Summary<'r> {
-        Summary::for_reader(report, Reader::new(depth, printed))
-    }
-
-    pub(in crate::output) fn for_reader(report: &'r Report, reader: Reader) -> Summary<'r> {
-        let Reader { depth, printed, .. } = reader;
+    pub(in crate::output) fn of(report: &'r Report, reader: Reader) -> Summary<'r> {
         let sections = sections(report, true);
         let faults = by_cluster(&sections);
-        let mut notes = Notes::new(Gaps::of(report, printed), reader);
+        let (views, mut gaps) = (Views::new(&report.sources), Gaps::of(report));
 
         let mut ranking = Vec::new();
         for (at, cluster) in report.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()) {
             let own = faults.get(&Some(at)).map_or(&[][..], Vec::as_slice);
-            ranking.push(Standing::of(at, cluster, own, !notes.gaps.of_cluster(at).is_empty()));
+            let standing = Standing::of(at, cluster, own, gaps.are_in(at));
+            let own_gaps = gaps.of_cluster(&standing);
+            ranking.push((standing, own_gaps));
         }
-        ranking.order_by_key(|standing| {
-            (
-                standing.is_test_data(),
-                standing.grade,
-                standing.problems().next().is_none(),
-                standing.verdict(),
-            )
-        });
+        ranking.order_by_key(|(standing, _)| (standing.is_test_data(), standing.grade, standing.verdict()));
 
-        let (most_clusters, most_gaps) =
-            if depth == Depth::Glance { (MOST_CLUSTERS, MOST_OTHER_GAPS) } else { (usize::MAX, usize::MAX) };
-        let (shown, others) = ranking.split_at(ranking.len().min(most_clusters));
-        let names = ClusterNames::new(report);
-        let mut drafts = Vec::new();
-        for standing in shown {
-            let by_nodes = names.by_nodes(standing.cluster).filter(|_| depth == Depth::Glance);
-            let is_long = by_nodes.is_some();
-            let name = by_nodes.unwrap_or_else(|| names.of(standing.cluster));
-            let draft = checklist::of(standing, &name, reader, ranking.len() == 1, &mut notes.gaps);
-            // Rows would be repeated for each.
-            drafts.push(draft::Draft { has_own_line: is_long && draft.list.rows.is_empty(), ..draft });
-        }
-        if depth == Depth::Glance {
-            drafts = draft::join_alike(drafts);
-        }
-        let clusters = draft::finish(drafts, &mut notes, most_gaps);
-        let other_notes = clusters.last().map_or(0, |last| last.notes.end)..notes.all().end;
+        let in_clusters = HashSet::from_iter(ranking.iter().flat_map(|(_, own)| &own.all).copied());
+        let (real, test_data) =
+            ranking.split_at(ranking.partition_point(|(standing, _)| !standing.is_test_data()));
 
-        let mut grades = Vec::from_iter(others.iter().map(|standing| standing.grade));
-        grades.order_by_key(|grade| *grade);
-        let mut rest = Vec::from_iter(grades.chunk_by(Grade::eq).filter_map(counted));
-        rest.extend(outside_clusters(report, &sections));
-        let totals = Totals {
-            counts: Counts::of(sections.iter().flat_map(|section| &section.faults)),
-            files: totals::checked_files(report),
-            hidden: totals::hidden(report),
-            has_nodes: !ranking.is_empty(),
-            clients: report.client_count(),
-            has_gaps: !notes.gaps.all.is_empty() || ranking.iter().any(is_partly_checked),
-            is_unchecked: !ranking.is_empty() && ranking.iter().all(Standing::is_unchecked),
-            has_bad_cluster: ranking.iter().any(|standing| standing.grade < Grade::Unknown),
+        let test_folders =
+            distinct(test_data.iter().filter_map(|(standing, _)| test_data_folder(standing, report)));
+        let is_test_data = |id: &GapId| {
+            let file = gaps.get(*id).map_or("", |gap| report.sources.name(gap.place.file));
+            test_folders.iter().any(|folder| path::is_below(file, folder))
         };
-        Summary { clusters, rest, other_notes, notes, totals, sections }
+        let in_other_files =
+            Vec::from_iter(gaps.ids().filter(|id| !in_clusters.contains(id) && !is_test_data(id)));
+
+        let writer = Writer { report, reader, gaps: &gaps, views: &views };
+        let (clusters, mut rest, entries) = match reader.depth {
+            Depth::Glance => writer.glance(real, &in_other_files),
+            _ => (writer.pages(&ranking), Vec::new(), writer.entries(&in_other_files)),
+        };
+        rest.extend(outside_clusters(report, &sections));
+        rest.extend(test_data_row(test_data, report).filter(|_| reader.depth == Depth::Glance));
+
+        let files_of = |ids: &mut dyn Iterator<Item = &GapId>| {
+            distinct(ids.filter_map(|id| Some(gaps.get(*id)?.place.file)))
+        };
+        let of_clusters = files_of(&mut in_clusters.iter());
+        let other_files = files_of(&mut in_other_files.iter())
+            .iter()
+            .filter(|file| of_clusters.binary_search(file).is_err())
+            .count();
+        let counts = Counts::of(sections.iter().flat_map(|section| &section.faults));
+        let totals = Totals::of(report, counts, real, test_data, other_files);
+        Summary { clusters, rest, entries, totals, sections }
     }
 
     pub(in crate::output) fn faults(&self) -> impl Iterator<Item = &Fault<'r>> {
@@ -99,26 +87,111 @@ impl<'r> Summary<'r> {
     }
 }
 
-fn is_partly_checked(standing: &Standing<'_>) -> bool {
-    standing.forecast().is_some_and(|own| own.fate == Fate::Unknown || !own.unchecked.is_empty())
-        || standing.checks().any(|answer| answer.status == Status::Unknown && !answer.waits_for_fix)
+struct Writer<'w, 'r> {
+    report: &'w Report,
+    reader: Reader,
+    gaps: &'w Gaps<'w>,
+    views: &'w Views<'r>,
 }
 
-/// One row for clusters with the same mark.
-fn counted(clusters: &[Grade]) -> Option<Row> {
-    let grade = *clusters.first()?;
-    let (one, several) = match grade {
-        Grade::Error => ("has errors", "have errors"),
-        Grade::Warning => ("has warnings", "have warnings"),
-        Grade::Unknown => ("was not fully checked", "were not fully checked"),
-        Grade::Good => ("passed all checks", "passed all checks"),
-        Grade::Skipped => (
-            "uses ZooKeeper, so only its broker settings were checked",
-            "use ZooKeeper, so only their broker settings were checked",
-        ),
+impl Writer<'_, '_> {
+    /// The checklists of the worst clusters, the rows that count the others, and the entries of all.
+    fn glance(&self, ranking: &[Ranked<'_>], other_gaps: &[GapId]) -> (Vec<Checklist>, Vec<Row>, Vec<Entry>) {
+        let (shown, counted) = ranking.split_at(ranking.len().min(MOST_CLUSTERS));
+        let names = ClusterNames::new(self.report);
+        let mut lists: Vec<Checklist> = Vec::new();
+        for ranked @ (standing, _) in shown {
+            let name = names.by_nodes(standing.cluster).unwrap_or_else(|| names.of(standing.cluster));
+            let list = self.checklist(ranked, &name, ranking.len() == 1);
+            match lists.iter_mut().find(|earlier| earlier.has_same_result(&list)) {
+                Some(earlier) => earlier.absorb(list),
+                None => lists.push(list),
+            }
+        }
+
+        let alike = counted.chunk_by(|(one, _), (next, _)| one.grade == next.grade);
+        let rows = alike.filter_map(|clusters| self.counted(clusters)).collect();
+        let in_clusters = ranking.iter().flat_map(|(_, own)| &own.all);
+        (lists, rows, self.entries(&distinct(in_clusters.chain(other_gaps).copied())))
+    }
+
+    /// A checklist for each cluster, with its own entries.
+    fn pages(&self, ranking: &[Ranked<'_>]) -> Vec<Checklist> {
+        let names = ClusterNames::new(self.report);
+        let page = |ranked @ (standing, own_gaps): &Ranked<'_>| Checklist {
+            entries: self.entries(&own_gaps.all),
+            ..self.checklist(ranked, &names.of(standing.cluster), ranking.len() == 1)
+        };
+        ranking.iter().map(page).collect()
+    }
+
+    fn checklist(&self, (standing, own_gaps): &Ranked<'_>, name: &str, is_alone: bool) -> Checklist {
+        let facts = Facts { standing, own_gaps, gaps: self.gaps, views: self.views };
+        checklist::of(facts, name, self.reader, is_alone)
+    }
+
+    fn entries(&self, ids: &[GapId]) -> Vec<Entry> {
+        entries::of(ids, self.gaps, self.views, self.reader.lists_all_places)
+    }
+
+    /// One row for `clusters` with the same mark.
+    fn counted(&self, clusters: &[Ranked<'_>]) -> Option<Row> {
+        let grade = clusters.first()?.0.grade;
+        let (one, several) = match grade {
+            Grade::Error => ("has errors", "have errors"),
+            Grade::Warning => ("has warnings", "have warnings"),
+            Grade::Note => (
+                "has a problem that is ignored or only a hint",
+                "have problems that are ignored or only hints",
+            ),
+            Grade::Unknown => ("was not fully checked", "were not fully checked"),
+            Grade::Good => ("passed all checks", "passed all checks"),
+            Grade::Skipped => (
+                "uses ZooKeeper, so only its broker settings were checked",
+                "use ZooKeeper, so only their broker settings were checked",
+            ),
+        };
+        let what = if clusters.len() == 1 { one } else { several };
+        let mut text = format!("{} {what}", count(clusters.len(), "other cluster"));
+
+        let titles = distinct(clusters.iter().flat_map(|(_, own)| &own.all).map(|gap| self.gaps.title(*gap)));
+        if grade == Grade::Unknown && !titles.is_empty() {
+            text += &format!(" ({})", titles.join(", "));
+        }
+        Some(Row::new(grade, text))
+    }
+}
+
+/// The row that all `clusters` in test data share.
+fn test_data_row(clusters: &[Ranked<'_>], report: &Report) -> Option<Row> {
+    let with_hints = Vec::from_iter(clusters.iter().filter(|(standing, _)| !standing.faults.is_empty()));
+    let Some((first, _)) = with_hints.first() else {
+        let has = if clusters.len() == 1 { "has" } else { "have" };
+        let text = format!("{} in test data {has} no findings", count(clusters.len(), "cluster"));
+        return (!clusters.is_empty()).then(|| Row::new(Grade::Skipped, text));
     };
-    let what = if clusters.len() == 1 { one } else { several };
-    Some(Row::new(grade, format!("{} {what}", count(clusters.len(), "other cluster"))))
+
+    let folder = plain(test_data_folder(first, report)?);
+    let (has, it) = if with_hints.len() == 1 {
+        ("has", "it like a real cluster")
+    } else {
+        ("have", "them like real clusters")
+    };
+    let subject = match with_hints.len() {
+        all if all == clusters.len() => count(all, "cluster"),
+        some => format!("{some} of {} clusters", clusters.len()),
+    };
+    let text = format!("{subject} in test data {has} hints. To check {it}, run `kraftlint {folder}`.");
+    Some(Row::new(Grade::Skipped, text))
+}
+
+/// The outermost folder of test data that has this cluster: `pkg/testdata` for `pkg/testdata/dup/compose.yml`.
+fn test_data_folder<'r>(standing: &Standing<'_>, report: &'r Report) -> Option<&'r str> {
+    let file = report.sources.name(standing.cluster.node_places.first()?.file);
+    let is_for_tests = |folder: &&str| {
+        by_name::is_for_test_data(path::file_name(folder), path::file_name(path::parent(folder)))
+    };
+    Some(path::folders_above(file).filter(is_for_tests).last().unwrap_or(path::parent(file)))
 }
 
 /// Without this row, a list of ticks could stand above "Found 1 error".
@@ -132,6 +205,6 @@ fn outside_clusters(report: &Report, sections: &[Section<'_>]) -> Option<Row> {
     let files =
         distinct(faults.clone().flat_map(Fault::all).map(|one| report.sources.name(one.primary.span.file)));
     let files = list(files.into_iter().map(|name| plain(name).into_owned()), MOST_FILES);
-    let text = format!("other findings: {} in {files}", Counts::of(faults.clone()).problems()?);
-    Some(Row { rules: distinct(faults.map(|fault| fault.first.code)), ..Row::new(Grade::of(worst), text) })
+    let text = format!("other findings: {} in {files}", Counts::of(faults).problems()?);
+    Some(Row::new(Grade::of(worst), text))
 }

@@ -1,6 +1,6 @@
 //! How a cluster fares, before any of it is put into words.
 
-use super::Grade;
+use super::{Grade, Unprinted};
 use crate::output::full::sections::Fault;
 use engine::cluster::ClusterRef;
 use engine::diagnostic::{Code, Diagnostic, Severity};
@@ -23,12 +23,15 @@ impl<'s> Standing<'s> {
         has_gap: bool,
     ) -> Standing<'s> {
         let mut standing = Standing { at, cluster, faults, grade: Grade::Unknown };
-        let of_checks =
-            standing.checks().map(|answer| standing.grade_of(answer)).filter(|grade| *grade < Grade::Good);
-        let of_findings = standing.problems().next().map(|worst| Grade::of(worst.first.severity));
-
-        let all = of_checks.chain(of_findings).chain(has_gap.then_some(Grade::Unknown));
-        standing.grade = all.fold(standing.grade_of_verdict(), Grade::min);
+        standing.grade = match standing.problems().next() {
+            Some(worst) => Grade::of(worst.first.severity),
+            None => {
+                let has_assumptions = standing.conditions().len() > 1;
+                let of_checks = standing.checks().map(|answer| standing.grade_of(answer));
+                let doubts = of_checks.chain((has_gap || has_assumptions).then_some(Grade::Unknown));
+                doubts.filter(|grade| *grade < Grade::Good).fold(standing.grade_of_verdict(), Grade::min)
+            }
+        };
         standing
     }
 
@@ -44,33 +47,55 @@ impl<'s> Standing<'s> {
         self.forecast().map(|forecast| forecast.fate)
     }
 
-    pub(super) fn is_test_data(&self) -> bool {
-        self.cluster.is_test_data
+    /// All that must be true for its verdict. That names the first, and each other one gets a row.
+    pub(super) fn conditions(&self) -> Vec<&'static str> {
+        let Some(forecast) = self.forecast() else { return Vec::new() };
+        let mut conditions = forecast.conditions.clone();
+        let is_good_news = matches!(forecast.fate, Fate::Forms | Fate::NeedsImage);
+        if is_good_news && self.problems().any(|fault| fault.first.code == Code::KL642) {
+            conditions.insert(0, "the Kafka download is fixed");
+        }
+        conditions
     }
 
+    /// Test data only has hints, unless the user's settings raise them.
+    pub(super) fn is_test_data(&self) -> bool {
+        self.cluster.is_test_data && self.problems().next().is_none()
+    }
+
+    /// The mark of the verdict if no error or warning is printed.
     fn grade_of_verdict(&self) -> Grade {
         match self.verdict() {
-            ClusterVerdict::Fails | ClusterVerdict::Partly | ClusterVerdict::Unusable => {
-                self.obstacles().first().map_or(Grade::Error, |worst| Grade::of(worst.severity))
-            }
-            ClusterVerdict::AtRisk => Grade::Warning,
             ClusterVerdict::Unknown if self.fate() == Some(Fate::ZooKeeper) => Grade::Skipped,
             ClusterVerdict::Unknown => Grade::Unknown,
             ClusterVerdict::Forms => Grade::Good,
+            _ => Grade::Note,
         }
     }
 
     pub(super) fn grade_of(&self, answer: &Answer) -> Grade {
-        let stops = |one: &Obstacle| one.severity == Severity::Error && answer.rules.contains(&one.code);
         match answer.status {
             Status::Holds => Grade::Good,
             Status::Unknown => Grade::Unknown,
             Status::Broken if self.follows_from_other_check(answer) => Grade::Unknown,
-            Status::Broken if self.obstacles().iter().any(stops) => Grade::Error,
             Status::Broken => {
-                self.finding_of(&answer.rules).map_or(Grade::Warning, |found| Grade::of(found.severity))
+                let breaks_it = |one: &Diagnostic| answer.rules.contains(&one.code);
+                let printed = self.faults.iter().find(|fault| fault.first.with_notes().any(breaks_it));
+                printed.map_or(Grade::Note, |fault| Grade::of(fault.first.severity))
             }
             _ => Grade::Skipped,
+        }
+    }
+
+    /// Why a cluster with the mark [`Grade::Note`] has no error or warning.
+    pub(super) fn why_unprinted(&self) -> Unprinted {
+        let broken =
+            self.checks().filter(|answer| answer.status == Status::Broken).flat_map(|answer| &answer.rules);
+        let mut rules = self.obstacles().iter().map(|obstacle| &obstacle.code).chain(broken);
+        if rules.any(|rule| self.finding_of(&[*rule]).is_some()) {
+            Unprinted::Hint
+        } else {
+            Unprinted::Ignored
         }
     }
 
@@ -85,9 +110,12 @@ impl<'s> Standing<'s> {
 
     /// Does it lack so much that none of the six checks could run?
     pub(super) fn is_unchecked(&self) -> bool {
-        self.fate() == Some(Fate::Unknown)
-            && self.checks().any(|answer| answer.status == Status::Unknown)
-            && self.checks().all(|answer| matches!(answer.status, Status::Unknown | Status::NotApplicable))
+        self.fate() == Some(Fate::Unknown) && !self.has_any_result()
+    }
+
+    /// Has one of the six checks passed or failed?
+    pub(super) fn has_any_result(&self) -> bool {
+        self.checks().any(|answer| matches!(answer.status, Status::Holds | Status::Broken))
     }
 
     /// A check that has passed only has a place if it needs the saved file of a running node.

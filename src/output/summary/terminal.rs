@@ -1,9 +1,6 @@
-//! Lays out checklists and notes for a terminal.
+//! Lays out checklists and entries for a terminal.
 
-use std::ops::Range;
-
-use super::notes::Notes;
-use super::{Checklist, Grade, Row};
+use super::{Checklist, Entry, Grade, Row};
 use crate::output::screen::{Screen, padded};
 use crate::output::wrap::width;
 use crate::output::{BOLD, DIM, GOOD, Views, paint};
@@ -11,9 +8,6 @@ use engine::diagnostic::Severity;
 
 /// A column of text is never narrower.
 const NARROWEST_COLUMN: usize = 36;
-
-/// A verdict that would take more lines in its column gets the whole width.
-const TALLEST_CELL: usize = 4;
 
 /// If the names of the clusters that share a verdict are longer, they would hide the verb of the sentence.
 const LONGEST_SUBJECT: usize = 90;
@@ -23,7 +17,7 @@ pub(in crate::output) fn sign(grade: Grade, screen: &Screen) -> String {
     let style = match grade {
         Grade::Error => paint(Severity::Error),
         Grade::Warning => paint(Severity::Warning),
-        Grade::Unknown => paint(Severity::Info),
+        Grade::Note | Grade::Unknown => paint(Severity::Info),
         Grade::Good => GOOD,
         Grade::Skipped => DIM,
     };
@@ -46,26 +40,22 @@ pub(in crate::output) fn checklist(list: &Checklist, views: Option<&Views<'_>>, 
     rows(&list.rows, views, screen);
 }
 
-/// A row for each cluster, in columns if the names leave room for that.
+/// A line for each cluster, with its rows below it. The lines are in columns if none of them would wrap.
 pub(super) fn table(lists: &[Checklist], screen: &mut Screen) {
-    let single = lists.iter().filter(|list| list.others.is_empty());
-    let names = single.clone().map(|list| width(&list.name)).max().unwrap_or(0);
-    let sizes = single.map(|list| width(&list.size)).max().unwrap_or(0);
+    let widest = |text: fn(&Checklist) -> &str| lists.iter().map(|list| width(text(list))).max().unwrap_or(0);
+    let (names, sizes) = (widest(|list| &list.name), widest(|list| &list.size));
+    let columns_width = width(&mark(Grade::Error, screen)) + names + sizes + 4 + widest(Checklist::verdict);
+    let has_columns = columns_width <= screen.width && lists.iter().all(|list| list.others.is_empty());
+
     for list in lists {
-        let (mark, name) = (mark(list.grade, screen), screen.painted(BOLD, &list.name));
-        let columns = format!("{mark}{}  {}  ", padded(&name, names), padded(&list.size, sizes));
-        let has_room =
-            width(&columns) + NARROWEST_COLUMN <= screen.width && width(&columns) < screen.width / 2;
-        let verdict = list.without_name();
-        if has_room
-            && list.others.is_empty()
-            && width(&verdict) <= TALLEST_CELL * (screen.width - width(&columns))
-        {
-            screen.beside(&columns, &verdict);
+        let mark = mark(list.grade, screen);
+        if has_columns {
+            let name = padded(&screen.painted(BOLD, &list.name), names);
+            screen.verbatim(&format!("{mark}{name}  {}  {}", padded(&list.size, sizes), list.verdict()));
         } else if has_long_subject(list) {
             names_below(list, screen);
         } else {
-            screen.beside(&mark, &list.entry(&|name| screen.painted(BOLD, name), &str::to_owned));
+            screen.beside(&mark, &list.item(&|name| screen.painted(BOLD, name), &str::to_owned));
         }
         rows(&list.rows, None, screen);
     }
@@ -78,7 +68,7 @@ fn has_long_subject(list: &Checklist) -> bool {
 /// The verdict that several clusters share, followed by a line with the name of each.
 fn names_below(list: &Checklist, screen: &mut Screen) {
     let mark = mark(list.grade, screen);
-    screen.beside(&mark, &list.entry_without_names());
+    screen.beside(&mark, &list.item_without_names());
     let indent = " ".repeat(width(&mark) + 2);
     for name in list.names() {
         screen.beside(&indent, &screen.painted(BOLD, name));
@@ -89,10 +79,13 @@ fn rows(rows: &[Row], views: Option<&Views<'_>>, screen: &mut Screen) {
     let titles = rows.iter().map(|row| width(&row.title)).max().unwrap_or(0);
     let indent = if screen.is_unicode { "  " } else { "     " };
     for row in rows {
-        let mut text = row.with_rules();
-        if let Some((views, place)) = views.zip(row.place) {
-            text.extend(["  ", &screen.painted(DIM, &views.line(place))]);
-        }
+        let text = match views.zip(row.place) {
+            Some((views, place)) => {
+                let brackets = row.brackets(None, &|code| code.id().to_owned());
+                format!("{}{brackets}  {}", row.text, screen.painted(DIM, &views.line(place)))
+            }
+            None => row.in_full(),
+        };
 
         let mark = [indent, &mark(row.grade, screen)].concat();
         let longest_word = row.text.split(' ').map(width).max().unwrap_or(0);
@@ -106,19 +99,17 @@ fn rows(rows: &[Row], views: Option<&Views<'_>>, screen: &mut Screen) {
     }
 }
 
-pub(in crate::output) fn notes(notes: &Notes<'_>, range: Range<usize>, screen: &mut Screen) {
-    if range.is_empty() {
+/// Each entry with its action below it, in a block of their own.
+pub(in crate::output) fn entries(entries: &[Entry], screen: &mut Screen) {
+    if entries.is_empty() {
         return;
     }
 
     screen.gap();
-    let items = notes.items(range.clone());
-    for (title, text) in &items {
-        screen.beside(&format!("{} ", screen.painted(BOLD, title)), text);
+    for entry in entries {
+        screen.hanging("  ", &format!("{} {}", screen.painted(BOLD, &entry.title), entry.text));
+        screen.beside("  help: ", &entry.action);
+        entry.line.iter().for_each(|line| screen.verbatim(&format!("          {line}")));
     }
-    // What follows a single note belongs to it.
-    let margin =
-        if let [(title, _)] = items.as_slice() { " ".repeat(title.len() + 1) } else { String::new() };
-    notes.afterword(range).iter().for_each(|sentence| screen.beside(&margin, sentence));
     screen.gap();
 }

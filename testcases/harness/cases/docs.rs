@@ -392,7 +392,7 @@ fn settings(c: &mut Complaints) {
             fs::write(folder.join("kraftlint.toml"), block.lines.join("\n")).unwrap();
             let ran = run::run(&folder, &["--config", "kraftlint.toml", "--format", "json"]);
             // A chart has no nodes until it is rendered.
-            c.check(matches!(ran.code, 0 | 1) || ran.code == 3 && ran.err.contains("Add --render"), || {
+            c.check(matches!(ran.code, 0 | 1) || ran.code == 3 && ran.err.contains("`--render`"), || {
                 format!("{}:{}: exit code {}: {}", page.path.display(), block.line + 1, ran.code, ran.err)
             });
             c.check(!ran.out.contains("\"KL902\""), || {

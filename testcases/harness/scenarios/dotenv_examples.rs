@@ -197,7 +197,7 @@ fn severities(c: &mut Complaints) {
 fn strict(c: &mut Complaints) {
     let (code, text) = output(&hosts([(1, 1), (2, 2), (3, 3)]), &["--strict"]);
     c.equal("healthy examples", &1, &code);
-    c.has(&text, &["error[KL903]", "Copy elm/.env.example to elm/.env.", "keep its cluster id"]);
+    c.has(&text, &["error[KL903]", "Copy elm/.env.example to elm/.env,", "keep its cluster id"]);
     c.lacks(&text, &["--env-file"]);
 
     let folder = hosts([(1, 1), (2, 2), (2, 3)]);

@@ -22,7 +22,7 @@ const WAIT: &str = "#!/bin/sh\n$TIMEOUT nc -z $1 $2\n";
 
 const FORMS: &str = "should form a cluster.";
 const DUPLICATE: &str = "error[KL101]";
-const NOT_CHECKED: &str = "kraftlint cannot tell whether";
+const NOT_CHECKED: &str = ": cannot tell whether";
 
 /// Its name, its files, and what the output must have.
 type Row = (&'static str, Project, &'static str);

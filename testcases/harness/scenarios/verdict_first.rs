@@ -124,7 +124,7 @@ fn broken(c: &mut Complaints) {
 fn ignored(c: &mut Complaints) {
     let report = lint(&compose(&[("b7", "CLUSTER_ID", &format!("{OTHER_ID} # kraftlint: ignore[KL130]"))]));
     c.equal("ignored", &1, &report.suppressed.by_comments);
-    c.has(&shown(&report), &["b7 cannot join", "FAIL cluster id", "this finding is ignored"]);
+    c.has(&shown(&report), &["b7 cannot join", "note cluster id", "(KL130, ignored)"]);
 }
 
 fn odd_node(c: &mut Complaints) {
@@ -201,5 +201,5 @@ fn one_count(c: &mut Complaints) {
 fn replaced(c: &mut Complaints) {
     let folder = case::copy_of("testcases/rules/KL505-invalid-value/replaced-for-strimzi");
     let shown = run::run(&folder, &["show"]).out;
-    c.has(&shown, &[" may fail to ", "add --hints for details (KL505)"]);
+    c.has(&shown, &[" may fail to ", "(KL505, hint)"]);
 }

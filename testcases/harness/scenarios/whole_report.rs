@@ -52,7 +52,7 @@ fn worst_finding(c: &mut Complaints) {
     let out = check(&[("compose.yml", &bitnami), producer]);
     c.has(
         &out,
-        &["should start, but Kafka rejects messages above 3 MiB (KL401)", "unavailable-image (KL606)"],
+        &["should start, but Kafka rejects messages above 3 MiB (KL401)", "WARN other findings: 1 warning"],
     );
     c.lacks(&out, &["only a warning"]);
 
@@ -338,7 +338,7 @@ fn harmless_starts(c: &mut Complaints) {
         "sh -c \"unset KAFKA_PROCESS_ROLES\";",
     ] {
         let command = with_command(&format!("{elsewhere} /etc/kafka/docker/run"));
-        c.has(&check(&[("compose.yml", &command)]), &["No problems found"]);
+        c.lacks(&check(&[("compose.yml", &command)]), &["error[", "warning[", "FAIL", "WARN", "note "]);
     }
 
     let needs_store =

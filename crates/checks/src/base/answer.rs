@@ -1,7 +1,7 @@
 //! What each of the six founding checks says about a cluster.
 
 use crate::base::diagnostic::Code;
-use crate::base::diagnostic::supply::Supply;
+use crate::base::diagnostic::gap::GapKind;
 pub use crate::base::diagnostic::traits::FoundingCheck;
 use model::mention::unmarked;
 use reading::source::Span;
@@ -59,8 +59,8 @@ pub struct Answer {
     pub rules: Vec<Code>,
     /// The `reason` with its mentions of nodes, which an output may shorten.
     pub marked_reason: String,
-    /// The steps that `help` describes.
-    pub supply: Option<Supply>,
+    /// The kind of what is missing.
+    pub gap: Option<GapKind>,
     /// Whether the result is unknown although nothing is missing. The values then do not fit, and another finding usually says why.
     pub waits_for_fix: bool,
 }
@@ -76,7 +76,7 @@ impl Answer {
             span: None,
             rules: Vec::new(),
             marked_reason,
-            supply: None,
+            gap: None,
             waits_for_fix: false,
         }
     }

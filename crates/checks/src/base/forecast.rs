@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::base::diagnostic::supply::Supply;
+use crate::base::diagnostic::gap::GapKind;
 use crate::base::diagnostic::{Code, Secrets};
 use crate::base::english::join_names;
 use crate::base::verdict::ClusterVerdict;
@@ -19,6 +19,8 @@ pub struct Forecast {
     pub reason: Option<Reason>,
     /// The rule of the fault that has decided the fate.
     pub cause: Option<Code>,
+    /// What that fault does, if its rule says so in a few words: `consumer groups hang`.
+    pub cause_summary: Option<String>,
     /// The first error of each rule that speaks against it, even if the user hides that.
     pub errors: Vec<Quote>,
     /// The rule and the place of each finding that speaks against it, but names neither a node nor a cluster.
@@ -72,7 +74,7 @@ impl fmt::Debug for Quote {
 }
 
 /// What comes before the subject if the fate is unknown.
-pub const CANNOT_TELL: &str = "kraftlint cannot tell whether ";
+const CANNOT_TELL: &str = "kraftlint cannot tell whether ";
 
 /// A [`ClusterVerdict`], in as much detail as its words have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -122,8 +124,8 @@ pub enum Reason {
         what: String,
         /// Where.
         place: Span,
-        /// How to supply it.
-        supply: Supply,
+        /// Its kind.
+        kind: GapKind,
     },
 }
 
@@ -147,7 +149,7 @@ impl Fate {
 impl Forecast {
     /// The fate in words, to follow the name of the files: `will not form a cluster`. Good news has "should", because nothing was run.
     ///
-    /// For an unknown fate, it completes [`CANNOT_TELL`].
+    /// For an unknown fate, it follows "cannot tell whether it".
     pub fn outlook(&self) -> String {
         self.outlook_with("form a cluster", "forms a cluster")
     }
@@ -182,7 +184,7 @@ impl Forecast {
     }
 
     /// The conditions, to follow the outlook: ` if A, and if B`.
-    pub fn proviso(&self) -> String {
+    fn proviso(&self) -> String {
         if self.conditions.is_empty() {
             String::new()
         } else {

@@ -19,6 +19,7 @@ pub mod policy;
 pub(crate) mod prelude;
 pub mod report;
 pub mod settings;
+pub(crate) mod shell_word;
 pub(crate) mod survey;
 pub(crate) mod verdict;
 pub(crate) mod wording;

@@ -7,6 +7,7 @@ use crate::base::prelude::*;
 pub(crate) use crate::base::report::FoundingCheck;
 use crate::base::wording::supply;
 use model::links::asked;
+use model::mention::unmarked;
 
 /// One of the six checks that every cluster gets an answer to.
 pub(crate) struct Founding {
@@ -33,7 +34,6 @@ pub(crate) fn does_not_apply(why: &str) -> Judgement {
 }
 
 pub(crate) const USES_ZOOKEEPER: &str = "the brokers use ZooKeeper";
-pub(crate) const OPEN_PORT: &str = "Make sure that all nodes can still reach the controllers.";
 pub(crate) const SINGLE_NODE: &str = "there is only one node";
 
 /// What a check relies on.
@@ -66,7 +66,7 @@ pub(crate) enum Members {
 pub(crate) struct Missing {
     pub(crate) what: String,
     pub(crate) place: Span,
-    pub(crate) supply: Supply,
+    pub(crate) kind: GapKind,
     pub(crate) lack: Lack,
 }
 
@@ -80,21 +80,17 @@ pub(crate) enum Lack {
 }
 
 impl Missing {
-    pub(crate) fn to_supply(what: String, place: Span, supply: impl Into<Supply>) -> Missing {
-        Missing { what, place, supply: supply.into(), lack: Lack::ToSupply }
+    pub(crate) fn to_supply(what: String, place: Span, kind: GapKind) -> Missing {
+        Missing { what, place, kind, lack: Lack::ToSupply }
     }
 
-    pub(crate) fn beyond_files(what: String, place: Span, supply: impl Into<Supply>) -> Missing {
-        Missing { what, place, supply: supply.into(), lack: Lack::BeyondFiles }
+    pub(crate) fn beyond_files(what: String, place: Span, kind: GapKind) -> Missing {
+        Missing { what, place, kind, lack: Lack::BeyondFiles }
     }
 
     pub(crate) fn undecided(what: String, place: Span) -> Missing {
-        Missing {
-            what,
-            place,
-            supply: "Add --hints to see all findings about it, and check this line by hand.".into(),
-            lack: Lack::Verdict,
-        }
+        let kind = GapKind::DoubtfulValue(unmarked(&what).into_owned());
+        Missing { what, place, kind, lack: Lack::Verdict }
     }
 }
 
@@ -162,7 +158,7 @@ impl<'m> Subject<'m> {
             return Err(self.missing(node, quorum.key()));
         }
         let what = format!("{node} lists controllers that are not in these files");
-        Err(Missing::to_supply(what, quorum.value.span(), supply::ALL_NODES))
+        Err(Missing::to_supply(what, quorum.value.span(), GapKind::MissingNodes))
     }
 
     /// The voters of a node, or else its bootstrap servers.
@@ -200,7 +196,7 @@ impl<'m> Subject<'m> {
         let what = format!("{node} may get {key} from outside these files");
         match &node.incomplete {
             Some(gap) if supply::is_left_to_operator(node, key) => {
-                Missing::beyond_files(what, gap.span, "Set it in the resource.")
+                Missing::beyond_files(what, gap.span, GapKind::OperatorDefault)
             }
             Some(gap) => Missing::to_supply(what, gap.span, supply::settings(self, node)),
             None if !node.image_known => Missing::to_supply(

@@ -3,10 +3,10 @@
 pub(crate) use super::changes::view::OneChange;
 pub(crate) use super::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 pub(crate) use super::finding::refusal::refusal;
-pub(crate) use crate::base::diagnostic::supply::Supply;
+pub(crate) use crate::base::diagnostic::gap::GapKind;
 pub(crate) use crate::base::diagnostic::traits::{FoundingCheck, Harm};
 pub(crate) use crate::base::diagnostic::{
-    Code, Edit, Effect, Fix, ProgramOption, RefusedBy, Remedy, Safety, Severity,
+    Code, Edit, Effect, Fix, ProgramOption, RefusedBy, Safety, Severity, VariableUse,
 };
 pub(crate) use crate::base::english::{caller_of, count, join_names, join_nodes, size};
 pub(crate) use crate::base::finding::task::{Apply, Task, Tools};

@@ -3,7 +3,7 @@
 pub use crate::base::answer::{Answer, FoundingCheck, Status};
 use crate::base::diagnostic::deletion::EARLIER;
 use crate::base::diagnostic::{Code, Diagnostic, Severity};
-pub use crate::base::forecast::{CANNOT_TELL, Fate, Forecast, Reason};
+pub use crate::base::forecast::{Fate, Forecast, Reason};
 pub use crate::base::verdict::{ClusterVerdict, Formation, Forms, Obstacle};
 use knowledge::kafka::version::VersionSet;
 use model::doubts::Doubt;
@@ -108,6 +108,8 @@ pub struct Cluster {
     pub nodes: Vec<Node>,
     /// Where each node is defined.
     pub node_places: Vec<Span>,
+    /// Its nodes are services, pods or hosts, and not only files. So their names are the user's own.
+    pub has_named_nodes: bool,
     /// Its clients, by name.
     pub clients: Vec<Client>,
     /// The scripts and containers that run a tool against it. Only for `show`.

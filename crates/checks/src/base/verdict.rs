@@ -92,3 +92,11 @@ pub struct Obstacle {
     /// The nodes that are at fault.
     pub nodes: Vec<String>,
 }
+
+impl Obstacle {
+    /// What its rule finds, as a noun phrase: `a wrong node id`.
+    #[doc(hidden)]
+    pub fn fault(&self) -> &'static str {
+        self.code.meta().fault
+    }
+}

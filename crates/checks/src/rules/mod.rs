@@ -44,6 +44,7 @@ pub mod rollout {
 
 /// What `kraftlint state` makes its script of.
 pub mod save_state {
+    pub use crate::base::shell_word::quoted;
     pub use crate::base::wording::save_state::commands::{StateCommands, StateOutput, commands};
-    pub use crate::base::wording::save_state::preamble::{Blank, Preamble, quoted};
+    pub use crate::base::wording::save_state::preamble::{Blank, Preamble};
 }

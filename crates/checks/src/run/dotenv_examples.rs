@@ -12,7 +12,6 @@ use super::views::transfer;
 use super::weigh::provisional::may_be_left_to_fill_in;
 use super::{passed_secrets, stakes};
 use crate::base::diagnostic::Diagnostic;
-use crate::base::diagnostic::supply::copy_dotenv_example;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use model::Loaded;
@@ -65,8 +64,10 @@ pub(super) fn ask_for_real_files(found: &mut [Finding], model: &Model, sources: 
     let examples: HashMap<_, _> = places.map(|(place, example)| (sources.line(*place), example)).collect();
     for gap in found.iter_mut().filter(|finding| finding.code == Code::KL903) {
         if let Some(example) = examples.get(&sources.line(gap.primary.span)) {
-            let advice = copy_dotenv_example(example);
-            gap.advice = vec![format!("Some checks were skipped, because .env is missing. {advice}").into()];
+            let kind = GapKind::MissingDotenv((*example).clone());
+            gap.advice =
+                vec![format!("Some checks were skipped, because .env is missing. {}", kind.action()).into()];
+            gap.gap = Some(kind);
         }
     }
 }

@@ -18,6 +18,7 @@ use crate::kafka::version::VersionSet;
 use crate::script::Shell;
 use crate::secret::is_secret_key;
 use reading::by_name;
+use reading::gap::GapCause;
 use reading::source::Span;
 use reading::text::Text;
 
@@ -160,7 +161,7 @@ fn configure(s: &mut Start<'_>) {
         lacks("listeners") || lacks("controller.quorum.voters") || lacks("node.id") && lacks("broker.id");
     if lacks("zookeeper.connect") && (lacks("process.roles") || may_be_old && lacks_defaults) {
         s.out.is_server = true;
-        s.note_gap(s.anchor, "the defaults of this image depend on its revision");
+        s.note_gap(s.anchor, GapCause::FileInImage, "the defaults of this image depend on its revision");
     }
 }
 

@@ -16,6 +16,7 @@ use super::variable::plain;
 use super::wurstmeister::property;
 use crate::kafka::version::{Named, VersionSet};
 use crate::version_number;
+use reading::gap::GapCause;
 use reading::text::Text;
 
 pub(super) const KAFKA: Facts = Facts {
@@ -77,7 +78,11 @@ fn start(s: &mut Start<'_>) {
     }
     s.out.is_server |= runs_kraft == Some(true);
     if runs_kraft != Some(false) && !has_known_sample {
-        s.note_gap(s.anchor, "the image has its own server.properties, which kraftlint cannot read");
+        s.note_gap(
+            s.anchor,
+            GapCause::FileInImage,
+            "the image has its own server.properties, which kraftlint cannot read",
+        );
     }
     s.note_more_variables();
 }

@@ -5,7 +5,8 @@ use crate::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use crate::kafka::placeholder;
 use crate::kafka::setting::{KafkaSettings, Origin, Setting};
 use crate::kafka::version::VersionSet;
-use reading::container::{Gap, Variable};
+use reading::container::Variable;
+use reading::gap::{Gap, GapCause};
 use reading::properties;
 use reading::source::Span;
 use reading::text::Text;
@@ -192,8 +193,8 @@ impl<'c> Start<'c> {
     }
 
     /// Records why there may be more settings, unless there is a reason already.
-    pub(super) fn note_gap(&mut self, span: Span, why: &str) {
-        self.out.incomplete.get_or_insert_with(|| Gap { span, why: why.to_owned() });
+    pub(super) fn note_gap(&mut self, span: Span, cause: GapCause, why: &str) {
+        self.out.incomplete.get_or_insert_with(|| Gap::new(span, cause, why));
     }
 
     /// Records that there may be more variables, and therefore more settings.
@@ -251,7 +252,7 @@ impl<'c> Start<'c> {
             true => {
                 if value.as_str().contains('\\') {
                     let why = "this value has a backslash, which may corrupt the server.properties that the image writes";
-                    self.note_gap(value.place(), why);
+                    self.note_gap(value.place(), GapCause::StartScript, why);
                 }
                 Text::hole(value.place())
             }
@@ -294,7 +295,11 @@ impl<'c> Start<'c> {
             && writer != Writer::SpacedLines
         {
             last.value.push_hole(span);
-            self.note_gap(span, "a value ends with a backslash, so the next line becomes part of it");
+            self.note_gap(
+                span,
+                GapCause::StartScript,
+                "a value ends with a backslash, so the next line becomes part of it",
+            );
         }
         // If a variable is on several lines, the last one counts.
         for at in 0..lines.len() {

@@ -2,7 +2,7 @@
 
 use super::sed::Sed;
 use super::wrapper::program;
-use reading::container::Gap;
+use reading::gap::{Gap, GapCause};
 use reading::text::Text;
 use std::collections::BTreeSet;
 
@@ -17,7 +17,7 @@ pub(super) fn changed(file: &Text, is_evident: bool) -> Gap {
         }
         _ => "this command may edit the configuration before Kafka starts".to_owned(),
     };
-    Gap { span: file.place(), why }
+    Gap::new(file.place(), GapCause::StartScript, why)
 }
 
 /// Those of `lines` that a call of `sed` or `envsubst` removes, and the lines that it adds.

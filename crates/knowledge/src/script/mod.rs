@@ -78,7 +78,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use reading::budget::{Limit, beyond};
-use reading::container::Gap;
+use reading::gap::Gap;
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
 use reading::source::{FileId, Sources, Span, is_makefile, path};

@@ -29,8 +29,11 @@ pub(super) fn may_lack_file(
 pub(super) fn assume_no_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Mount) {
     let (Some(process), Some(folder)) = (node.process, folder_of(mount)) else { return };
     let place = mount.target.span();
-    node.incomplete =
-        Some(gap(place, format!("a server.properties in {folder} would replace its variables")));
+    node.incomplete = Some(Gap::new(
+        place,
+        GapCause::Elsewhere,
+        format!("a server.properties in {folder} would replace its variables"),
+    ));
 
     let assumption = format!(
         "kraftlint assumes that {folder} has no server.properties; with one, the image ignores these variables."

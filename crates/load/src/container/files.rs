@@ -13,7 +13,6 @@ use knowledge::kafka::{pem, placeholder};
 use knowledge::script::Certificate;
 use model::JaasFile;
 use reading::compose::Problem;
-use reading::container::{DOES_NOT_EXIST, UNFILLED_TEMPLATE};
 use reading::jinja::{self, Syntax};
 use reading::properties;
 use reading::source::ReadError;
@@ -39,11 +38,15 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
                             reason: reason.clone(),
                         });
                     }
-                    let why = match reason {
-                        ReadError::Missing => format!("the container mounts {source}{DOES_NOT_EXIST}"),
-                        _ => format!("{source} could not be read: {reason}"),
-                    };
-                    file.incomplete = Some(gap(mount.target.span(), why));
+                    let place = mount.target.span();
+                    file.incomplete = Some(match reason {
+                        ReadError::Missing => Gap::missing_mount(place, &source),
+                        _ => Gap::new(
+                            place,
+                            GapCause::Elsewhere,
+                            format!("{source} could not be read: {reason}"),
+                        ),
+                    });
                 }
             }
         }
@@ -52,10 +55,14 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
                 true => template::certain(text, Syntax::Jinja),
                 false => (properties::parse_text(text.slice()), true),
             };
-            file.incomplete = (!has_all_keys).then(|| gap(mount.target.span(), UNFILLED_TEMPLATE));
+            file.incomplete = (!has_all_keys).then(|| Gap::unfilled_template(mount.target.span()));
             if let Some(unknown) = parsed.properties.extract_if(.., |line| line.key.known().is_none()).last()
             {
-                file.incomplete = Some(gap(unknown.key.span(), "they come from a placeholder in this line"));
+                file.incomplete = Some(Gap::new(
+                    unknown.key.span(),
+                    GapCause::Placeholder,
+                    "they come from a placeholder in this line",
+                ));
             }
             reader.log.comments.extend(&parsed.comments);
             file.is_blank = has_all_keys && parsed.properties.is_empty() && parsed.comments.is_empty();
@@ -64,7 +71,7 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
         }
         _ => {
             let why = format!("kraftlint cannot see what the container has at {path}");
-            file.incomplete = Some(gap(mount.target.span(), why));
+            file.incomplete = Some(Gap::new(mount.target.span(), GapCause::Elsewhere, why));
         }
     }
     file
@@ -193,8 +200,13 @@ pub(super) fn use_bitnamis_jaas_file(reader: &mut Reader<'_>, container: &Contai
         }
         None => {
             let mount = container.mounts().find(|mount| FILES.contains(&mount.target.as_str()));
-            let unknown = mount
-                .map(|mount| gap(mount.target.span(), "its SASL users are in a file that could not be read"));
+            let unknown = mount.map(|mount| {
+                Gap::new(
+                    mount.target.span(),
+                    GapCause::Elsewhere,
+                    "its SASL users are in a file that could not be read",
+                )
+            });
             node.incomplete = node.incomplete.take().or(unknown);
         }
     }

@@ -27,7 +27,6 @@ use model::{DeploymentRef, Document, Instance, Phase};
 pub(crate) use process::Containers;
 use process::Stage;
 use reading::compose::Problem;
-use reading::container::only_hides_variables;
 
 /// Adds what the containers run, in the deployments from number `first` on.
 pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> Containers {
@@ -136,7 +135,7 @@ fn hides_something(problem: &Problem) -> bool {
         | Problem::NotUtf8 { .. }
         | Problem::DuplicateKey { .. }
         | Problem::Unreadable { .. } => true,
-        Problem::NotSeen(gap) => !only_hides_variables(gap),
+        Problem::NotSeen(gap) => !gap.only_hides_variables(),
         _ => false,
     }
 }

@@ -18,7 +18,6 @@ use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::script::PossibleEdits;
 use model::{Entry, Networking, Stack};
 use reading::compose::Problem;
-use reading::container::only_hides_variables;
 
 /// The node that the container runs. `None` if it runs no Kafka server.
 pub(super) fn read(
@@ -92,7 +91,11 @@ pub(super) fn read(
     }
     if process.image.is_none() && process.build.is_none() {
         node.incomplete.get_or_insert_with(|| {
-            gap(process.name.span(), "it has no image, so it only adds to a service in another file")
+            Gap::new(
+                process.name.span(),
+                GapCause::PartialFile,
+                "it has no image, so it only adds to a service in another file",
+            )
         });
     }
     // Kubernetes is left out: its pods are meant to differ, and the id of each pod is worked out separately.
@@ -190,7 +193,11 @@ fn by_own_start(
         edited::mark_rewritten(
             reader,
             node,
-            gap(place, "its custom start script may change how the variables are used"),
+            Gap::new(
+                place,
+                GapCause::StartScript,
+                "its custom start script may change how the variables are used",
+            ),
         );
         return mount.is_some() || environment.iter().any(|v| variable::names_server(v.name.as_str()));
     };
@@ -199,8 +206,11 @@ fn by_own_start(
     match &start.config {
         Some(path) => own_start::read_file(reader, node, container, run, path),
         None => {
-            node.incomplete =
-                Some(gap(start.span, "the start command does not say which configuration file it uses"))
+            node.incomplete = Some(Gap::new(
+                start.span,
+                GapCause::StartScript,
+                "the start command does not say which configuration file it uses",
+            ))
         }
     }
     let files = distinct(run.script.starts.iter().filter_map(|one| one.config.as_ref()).map(Text::as_str));
@@ -208,7 +218,11 @@ fn by_own_start(
         edited::mark_rewritten(
             reader,
             node,
-            gap(start.span, "the file that Kafka starts with depends on a condition"),
+            Gap::new(
+                start.span,
+                GapCause::StartScript,
+                "the file that Kafka starts with depends on a condition",
+            ),
         );
     }
     own_start::apply_arguments(node, start);
@@ -265,7 +279,13 @@ fn by_entrypoint(
             facts.starts_from_sample
                 && ends_with_any(mount.path(), &["/config", "/kraft", "/server.properties"])
         })
-        .map(|mount| gap(mount.target.span(), "this mount may replace the sample file that it starts from"));
+        .map(|mount| {
+            Gap::new(
+                mount.target.span(),
+                GapCause::Elsewhere,
+                "this mount may replace the sample file that it starts from",
+            )
+        });
     let started = facts.start(image::Container {
         versions: node.versions,
         anchor: node.anchor,
@@ -294,10 +314,18 @@ fn by_entrypoint(
         edited::mark_rewritten(
             reader,
             node,
-            gap(span, "its custom start command may change the environment variables"),
+            Gap::new(
+                span,
+                GapCause::StartScript,
+                "its custom start command may change the environment variables",
+            ),
         );
     } else if let Some(place) = vendor_scripts::replaced(container, run) {
-        edited::mark_rewritten(reader, node, gap(place, "this changes the image's start script"));
+        edited::mark_rewritten(
+            reader,
+            node,
+            Gap::new(place, GapCause::StartScript, "this changes the image's start script"),
+        );
     }
     if vendor_scripts::are_patched_for_kraft(container, run, node, environment) {
         node.has_known_patch = true;
@@ -329,7 +357,7 @@ pub(super) fn note_what_is_shown(node: &mut Node, container: &Container<'_>, run
         Some(entry) => {
             entry.complete &= is_complete;
             let unseen = container.process.environment_incomplete.as_ref();
-            entry.pristine && (entry.complete || unseen.is_some_and(only_hides_variables))
+            entry.pristine && (entry.complete || unseen.is_some_and(Gap::only_hides_variables))
         }
         None => {
             run.program == Program::Server

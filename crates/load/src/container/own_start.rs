@@ -64,7 +64,7 @@ pub(super) fn read_file(
         (None, None) => {
             let why =
                 format!("Kafka starts with {config}, a file inside the image that kraftlint cannot read");
-            node.incomplete = Some(gap(config.span(), why));
+            node.incomplete = Some(Gap::new(config.span(), GapCause::FileInImage, why));
         }
     }
 
@@ -87,8 +87,9 @@ pub(super) fn read_file(
     edited::apply_doubt(reader, node, &doubt);
     if is_lost {
         edited::forget(node, |_| true);
-        node.incomplete
-            .get_or_insert_with(|| gap(config.span(), format!("{config} is changed before Kafka starts")));
+        node.incomplete.get_or_insert_with(|| {
+            Gap::new(config.span(), GapCause::StartScript, format!("{config} is changed before Kafka starts"))
+        });
     }
 }
 
@@ -111,7 +112,9 @@ pub(super) fn apply_arguments(node: &mut Node, start: &ServerStart) {
         let known = overrides.next_if(|(key, _)| key.as_str() == written_key);
         if written_key.has_hole() {
             edited::forget(node, |setting| script::fits(written_key, setting.key()));
-            node.incomplete.get_or_insert_with(|| gap(word.place(), "this argument may override them"));
+            node.incomplete.get_or_insert_with(|| {
+                Gap::new(word.place(), GapCause::StartScript, "this argument may override them")
+            });
         } else if let Some((key, value)) = known {
             node.settings.set(Setting::new(key.clone(), value.clone(), Origin::Override));
         }

@@ -25,11 +25,18 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
     // as the image's own.
     let mut program = if words.is_empty() { Program::Standard } else { of_script(container, seen) };
     let more_variables = seen.commands.iter().rev().find_map(sourced);
-    let more_variables = more_variables
-        .map(|file| gap(file.span(), "its start command sources a file, which may set more variables"));
+    let more_variables = more_variables.map(|file| {
+        Gap::new(
+            file.span(),
+            GapCause::StartScript,
+            "its start command sources a file, which may set more variables",
+        )
+    });
     let computed = script::computed_exports(seen).next();
     let more_variables =
-        more_variables.or(computed.map(|name| gap(name.span(), "this may export any variable")));
+        more_variables
+            .or(computed
+                .map(|name| Gap::new(name.span(), GapCause::StartScript, "this may export any variable")));
     let entrypoint = if program != Program::Server && uses_entrypoint(seen) {
         words.iter().position(|word| container.names_entrypoint(word.as_str()))
     } else {

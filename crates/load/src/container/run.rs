@@ -3,7 +3,7 @@
 use crate::shared::commands::Commands;
 use knowledge::script::Command;
 use model::started::Started;
-use reading::container::Gap;
+use reading::gap::Gap;
 use reading::text::Text;
 
 /// The purpose of a container. If it does several things, the last one in this order counts.

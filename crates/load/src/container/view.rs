@@ -15,7 +15,6 @@ use knowledge::image::{self, Environment, Family, Image};
 use knowledge::kafka::placeholder;
 use knowledge::secret::is_secret_key;
 use model::EndpointKind;
-use reading::container::Gap;
 use reading::container::Words;
 
 /// Whom the variables of a server in a container are meant for. `claims` finds it out.

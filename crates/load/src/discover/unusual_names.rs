@@ -113,6 +113,10 @@ fn note_unfinished(reader: &mut Reader<'_>, path: &str, file: FileId) {
     } else {
         let why = "this file has the settings of a Kafka server, but also placeholders or other text";
         reader.log.note(path, false, why);
-        reader.log.problems.push(Problem::NotSeen(gap(Span { file, start: 0, end: 0 }, why)));
+        reader.log.problems.push(Problem::NotSeen(Gap::new(
+            Span { file, start: 0, end: 0 },
+            GapCause::Placeholder,
+            why,
+        )));
     }
 }

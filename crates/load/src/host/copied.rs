@@ -113,7 +113,11 @@ fn follow(reader: &mut Reader<'_>, node: &mut Node, built: &Built, context: &Bui
     }
     let is_started = script.server_starts().iter().any(|start| start.config.as_ref().is_some_and(is_copy));
     if let Some(words) = built.entrypoint.as_ref().or(built.command.as_ref()).filter(|_| !is_started) {
-        edited::mark_rewritten(reader, node, gap(words.span, "the image's start script may change them"));
+        edited::mark_rewritten(
+            reader,
+            node,
+            Gap::new(words.span, GapCause::StartScript, "the image's start script may change them"),
+        );
     }
     if is_property_file {
         edited::apply_doubt(reader, node, &doubt);

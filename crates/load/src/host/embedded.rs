@@ -12,7 +12,6 @@ use crate::shared::value::Value;
 use crate::shared::{owner, standalone, starts, template};
 use knowledge::script::{Edit, HereDocument, PossibleEdits, Reach, Shell};
 use model::Document;
-use reading::container::{Gap, UNFILLED_TEMPLATE};
 use reading::jinja::{self, Syntax};
 use reading::properties;
 
@@ -109,12 +108,13 @@ pub(crate) fn find(
             let versions = reader.options_in(*file).versions();
             let mut node = standalone::node(*file, &shown, path::parent(name), &parsed, versions, false);
             let before = is_appended.then(|| {
-                gap(
+                Gap::new(
                     node.anchor,
+                    GapCause::PartialFile,
                     "this command appends settings to a file whose other lines kraftlint cannot see",
                 )
             });
-            let filled = (!has_all_keys).then(|| gap(node.anchor, UNFILLED_TEMPLATE));
+            let filled = (!has_all_keys).then(|| Gap::unfilled_template(node.anchor));
             node.incomplete = node.incomplete.take().or_else(|| more.clone()).or(before).or(filled);
             pieces::append(&mut node, &added);
             match edits.iter().enumerate().find(|(_, edit)| writes(edit, &text)) {
@@ -134,7 +134,9 @@ pub(crate) fn find(
             }
             if candidate.role == Role::Script {
                 let line = parsed.properties.iter().find(|property| property.key.known().is_none());
-                let open = line.map(|line| gap(line.key.span(), "this line may expand to any settings"));
+                let open = line.map(|line| {
+                    Gap::new(line.key.span(), GapCause::Placeholder, "this line may expand to any settings")
+                });
                 node.incomplete = node.incomplete.take().or(open);
                 node.is_written_by_script = true;
             }
@@ -190,7 +192,7 @@ fn add_rendered(reader: &Reader<'_>, model: &mut Model, made: &Made, name: &str,
     let versions = reader.options_in(file).versions();
     let mut node =
         standalone::node(file, reader.names.below_root(&name), &made.folder, &parsed, versions, false);
-    node.incomplete.get_or_insert_with(|| gap(node.anchor, IN_KUBERNETES));
+    node.incomplete.get_or_insert_with(|| Gap::new(node.anchor, GapCause::StartScript, IN_KUBERNETES));
 
     let commands = made.objects.iter().flat_map(|object| object.root.texts_with(".properties"));
     let edits =
@@ -268,7 +270,7 @@ fn long_texts(values: &[Cow<'_, Value>]) -> Vec<HereDocument> {
 /// In Kubernetes, the pods of one ConfigMap get an id of their own from a start script.
 fn in_kubernetes(objects: &Objects, file: FileId) -> Option<Gap> {
     let place = objects.of(file).first()?.root.place()?;
-    Some(gap(Span { end: place.start, ..place }, IN_KUBERNETES))
+    Some(Gap::new(Span { end: place.start, ..place }, GapCause::StartScript, IN_KUBERNETES))
 }
 
 /// A command such as `echo key=value >> server.properties` adds to what the file has.
@@ -279,5 +281,5 @@ fn appended(values: &[Cow<'_, Value>]) -> Option<Gap> {
     let command = texts_with(values, ">>")
         .into_iter()
         .find(|text| script::without_prose(text).as_str().lines().any(appends))?;
-    Some(gap(command.span(), "this command adds settings"))
+    Some(Gap::new(command.span(), GapCause::StartScript, "this command adds settings"))
 }

@@ -41,5 +41,9 @@ pub(super) fn forget(node: &mut Node) {
         settings.set(setting.clone());
     }
     node.replace_settings(settings);
-    node.incomplete = Some(gap(sample, "the script edits a file that is not among the checked files"));
+    node.incomplete = Some(Gap::new(
+        sample,
+        GapCause::Elsewhere,
+        "the script edits a file that is not among the checked files",
+    ));
 }

@@ -7,7 +7,6 @@ use crate::shared::{commands, edited, owner, standalone};
 use knowledge::kafka::placeholder;
 use knowledge::script::{Disk, Edit, File, Format, PossibleEdits, ServerStart, Shell};
 use reading::compose::Problem;
-use reading::container::Gap;
 use reading::text::HOLE;
 
 /// A property file as Kafka gets it.
@@ -126,8 +125,9 @@ fn lost_sample(script: &Script, versions: VersionSet) -> Option<Gap> {
         return None;
     }
 
-    Some(gap(
+    Some(Gap::new(
         config.place(),
+        GapCause::StartScript,
         "the commands that may change this file before Kafka starts could not all be analysed",
     ))
 }
@@ -145,7 +145,8 @@ fn node_of(model: &Model, file: FileId) -> Option<NodeRef> {
 fn replace(model: &mut Model, node: Node, parts: &[FileId]) {
     let parts: Vec<NodeRef> = parts.iter().filter_map(|part| node_of(model, *part)).collect();
     for other in model.nodes.iter_mut().filter(|other| parts.iter().skip(1).any(|part| *part == other.at)) {
-        other.incomplete = Some(gap(other.anchor, "its lines are added to another file"));
+        other.incomplete =
+            Some(Gap::new(other.anchor, GapCause::PartialFile, "its lines are added to another file"));
         other.replace_settings(KafkaSettings::default());
     }
     match parts.first().and_then(|first| model.nodes.get_mut(*first)) {

@@ -53,8 +53,9 @@ pub(super) fn append(node: &mut Node, added: &[Properties]) {
 
     let settings = all.into_iter().rev().cloned().collect();
     node.replace_settings(settings);
-    node.incomplete
-        .get_or_insert_with(|| gap(first.key.span(), "the script may add these lines to its file"));
+    node.incomplete.get_or_insert_with(|| {
+        Gap::new(first.key.span(), GapCause::StartScript, "the script may add these lines to its file")
+    });
 }
 
 fn has_id(piece: &Piece) -> bool {

@@ -79,7 +79,8 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
                     let mut made = standalone::node(file, &shown, &folder, &parsed, versions, is_alone);
                     if reader.assumed.perhaps_mounted.contains(&name) {
                         let why = "a container may get it from its host, and add settings from variables";
-                        made.incomplete.get_or_insert_with(|| gap(made.anchor, why));
+                        made.incomplete
+                            .get_or_insert_with(|| Gap::new(made.anchor, GapCause::Elsewhere, why));
                     }
                     node = Some(model.add(made));
                 }
@@ -121,7 +122,9 @@ pub(super) fn read_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered
 
     let mut parsed = properties::parse_text(text);
     let unknown = parsed.properties.iter().find(|line| line.key.known().is_none());
-    let unknown = unknown.map(|line| gap(line.key.span(), "these lines are only known when Ansible runs"));
+    let unknown = unknown.map(|line| {
+        Gap::new(line.key.span(), GapCause::Placeholder, "these lines are only known when Ansible runs")
+    });
     let mut incomplete = rendered.incomplete.clone();
     let applications = if role_of(&rendered.path) == Some(Role::Yaml) {
         incomplete = unknown.filter(|lines| reader.sources.text(lines.span).starts_with(ANY_LINES));

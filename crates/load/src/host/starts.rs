@@ -94,8 +94,9 @@ fn edit(
         for at in added.into_iter().chain(edit.parts()).flat_map(|part| files.meant_by(&script.folder, part))
         {
             let Some(node) = nodes.get_mut(at) else { continue };
-            node.incomplete
-                .get_or_insert_with(|| gap(edit.file.place(), "its lines are added to another file"));
+            node.incomplete.get_or_insert_with(|| {
+                Gap::new(edit.file.place(), GapCause::PartialFile, "its lines are added to another file")
+            });
             node.forget_answers();
         }
     }

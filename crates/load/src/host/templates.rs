@@ -8,7 +8,6 @@ use crate::shared::search::Search;
 use crate::shared::setups::Setups;
 use crate::shared::{owner, signs, standalone, template};
 use model::Document;
-use reading::container::UNFILLED_TEMPLATE;
 use reading::jinja::{self, Syntax};
 use reading::source::role_of;
 
@@ -56,7 +55,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         // Ansible looks in a role first, so one with the same name elsewhere may never be used.
         let is_shadowed = !is_in_role(&candidate.path) && in_roles.contains(path::file_name(&candidate.path));
         if !has_all_keys || edited.covers(&candidate.path) || is_shadowed {
-            node.incomplete = Some(gap(node.anchor, UNFILLED_TEMPLATE));
+            node.incomplete = Some(Gap::unfilled_template(node.anchor));
         }
         let is_for_one_host =
             by_name::names_host(path::file_name(name).split('.').next().unwrap_or_default());

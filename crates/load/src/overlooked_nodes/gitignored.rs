@@ -14,7 +14,11 @@ pub(crate) fn report(reader: &mut Reader<'_>, skipped: &[String]) {
             continue;
         }
         let Ok(file) = reader.open(name) else { continue };
-        reader.log.problems.push(Problem::NotSeen(gap(Span::new(file, 0..0), may_be_tracked().to_string())));
+        reader.log.problems.push(Problem::NotSeen(Gap::new(
+            Span::new(file, 0..0),
+            GapCause::Elsewhere,
+            may_be_tracked().to_string(),
+        )));
     }
 }
 

@@ -16,7 +16,7 @@ use knowledge::{image, neighbour};
 use memchr::memmem;
 use model::Platform;
 use reading::compose::{self, Attachment, Network, Project, Service, Volume};
-use reading::container::{ENV_FILE, OtherOption, Words, env_file_option};
+use reading::container::{OtherOption, Words, env_file_option};
 use reading::source::without_mark;
 use reading::text::HOLE;
 
@@ -190,7 +190,8 @@ fn pass_on(script: &Script, run: &mut DockerRun) {
 fn of_quadlet(reader: &Reader<'_>, file: &str, service: &mut Service) {
     service.is_prepared = true;
     if reader.files.kind(&format!("{file}.d")) == Kind::Directory {
-        service.environment_incomplete = Some(gap(service.name.span(), "its drop-in files were not read"));
+        service.environment_incomplete =
+            Some(Gap::new(service.name.span(), GapCause::Elsewhere, "its drop-in files were not read"));
         service.ports_incomplete = true;
     }
 }
@@ -359,12 +360,17 @@ fn service(reader: &Reader<'_>, file: FileId, folder: &str, run: &DockerRun) -> 
     service.container_name.clone_from(&run.name);
     service.command = words(run.command.clone());
     service.entrypoint = words(run.entrypoint.iter().cloned().collect());
-    service.environment_incomplete =
-        run.env_files.first().map(|file| gap(file.span(), format!("{ENV_FILE} {file} was not read")));
+    service.environment_incomplete = run
+        .env_files
+        .first()
+        .map(|file| Gap::new(file.span(), GapCause::UnreadEnvFile, format!("env file {file} was not read")));
     // What is missing then is only in the wrong place.
     if let Some(option) = script::late_option(&run.command) {
-        service.environment_incomplete =
-            Some(gap(option.span(), "Docker does not read options after the image name"));
+        service.environment_incomplete = Some(Gap::new(
+            option.span(),
+            GapCause::Elsewhere,
+            "Docker does not read options after the image name",
+        ));
     }
     for entry in &run.publishes {
         match compose::ports(entry) {

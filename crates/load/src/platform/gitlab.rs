@@ -8,7 +8,6 @@ use crate::shared::yaml_fields::{at, items, words};
 use knowledge::image::variable::is_for_image;
 use knowledge::neighbour::variables::names_servers;
 use reading::compose::Service;
-use reading::container::Gap;
 use reading::yaml::{NodeId, Plain};
 
 /// Mappings at the top of a file that are not jobs.
@@ -179,7 +178,7 @@ impl<'t> Pipeline<'t> {
     }
 
     fn gap(&self, node: NodeId) -> Gap {
-        gap(self.tree.span(node), "another part of the pipeline may add variables")
+        Gap::new(self.tree.span(node), GapCause::Elsewhere, "another part of the pipeline may add variables")
     }
 
     /// The variables in a mapping. If it cannot be read, it becomes `unseen`.

@@ -69,7 +69,11 @@ fn project(reader: &mut Reader<'_>, name: &str, text: &Text) -> Option<Project> 
     let service = Service {
         build: Some(Box::new(build)),
         environment: to_fill.collect(),
-        environment_incomplete: Some(gap(place, "whoever runs this image may set more variables")),
+        environment_incomplete: Some(Gap::new(
+            place,
+            GapCause::Elsewhere,
+            "whoever runs this image may set more variables",
+        )),
         network_mode: Some(Text::hole(place)),
         replicas: Some(Text::hole(place)),
         ports_incomplete: true,

@@ -65,7 +65,11 @@ pub(super) fn read(reader: &mut Reader<'_>, top: &str, files: &[FileId]) -> Vec<
 /// Reports a saved file that is not used.
 pub(super) fn leave_out(reader: &mut Reader<'_>, file: FileId, why: &str) {
     reader.log.note(reader.sources.name(file), false, why);
-    reader.log.problems.push(Problem::NotSeen(gap(Span { file, start: 0, end: 0 }, why)));
+    reader.log.problems.push(Problem::NotSeen(Gap::new(
+        Span { file, start: 0, end: 0 },
+        GapCause::Elsewhere,
+        why,
+    )));
 }
 
 fn without_files(top: &str, folder: &str) -> Saved {

@@ -116,8 +116,9 @@ impl Selected {
             let file = node.anchor.file;
             let is_excerpt = self.excerpts.contains(&file);
             if is_excerpt {
-                node.incomplete
-                    .get_or_insert_with(|| gap(node.anchor, "its file only has some of its settings"));
+                node.incomplete.get_or_insert_with(|| {
+                    Gap::new(node.anchor, GapCause::PartialFile, "its file only has some of its settings")
+                });
             }
             if is_excerpt || self.containers.contains_key(&file) || self.in_second_cluster.contains(&file) {
                 files.push(file);

@@ -11,7 +11,6 @@ use model::quorum::Address;
 use model::selection::Contradiction;
 use reading::budget::{Budget, beyond};
 use reading::compose::{self, Service};
-use reading::container::Gap;
 use reading::source::role_of;
 
 /// The steps for comparing two files.

@@ -3,7 +3,6 @@
 use super::contents::Contents;
 use super::prelude::*;
 use knowledge::script::{Disk, FolderCopy, may_hold_settings};
-use reading::container::Gap;
 use reading::text::Holes as _;
 
 /// Each is compared with those before it. After more, all files are unknown.
@@ -69,7 +68,11 @@ impl<'c> CopiedFolders<'c> {
     pub(super) fn gap_in(&self, text: &Text) -> Option<Gap> {
         let spans = text.slice().spans();
         let place = self.0.iter().map(|copied| copied.copy.place).find(|place| spans.contains(place))?;
-        Some(gap(place, "this command may replace the file that Kafka starts with"))
+        Some(Gap::new(
+            place,
+            GapCause::StartScript,
+            "this command may replace the file that Kafka starts with",
+        ))
     }
 }
 

@@ -35,6 +35,25 @@ pub(crate) fn is_dockerfile(name: &str) -> bool {
 
 /// Does a Dockerfile install or start Kafka? Many others copy a whole repository, and with it files that only a Kafka server reads.
 pub(crate) fn installs_kafka(reader: &Reader<'_>, dockerfile: FileId) -> bool {
+    has_kafka_installation(reader.code(dockerfile).as_str())
+}
+
+/// Returns the path of the only Dockerfile that installs Kafka or extends a Kafka image, if no service builds it.
+pub(crate) fn only_unbuilt_for_kafka(reader: &Reader<'_>, model: &Model) -> Option<String> {
+    let processes = model.deployments.iter().flat_map(|deployment| &deployment.processes);
+    let built = HashSet::from_iter(processes.filter_map(|process| process.build.as_ref()?.file()));
+    let is_for_kafka = |name: &String| {
+        let Ok(content) = reader.files.content(name) else { return false };
+        let extends_kafka = |line: &str| line.starts_with("FROM ") && line.contains("kafka");
+        has_kafka_installation(content.body()) || content.body().lines().any(extends_kafka)
+    };
+
+    let mut names = reader.files.listed(&is_dockerfile);
+    names.retain(|name| !built.contains(name) && is_for_kafka(name));
+    if names.len() == 1 { names.pop() } else { None }
+}
+
+fn has_kafka_installation(dockerfile: &str) -> bool {
     const SIGNS: [&str; 8] = [
         "kafka_2.",
         "kafka_$",
@@ -46,6 +65,6 @@ pub(crate) fn installs_kafka(reader: &Reader<'_>, dockerfile: FileId) -> bool {
         "kafka.apache.org",
     ];
     // librdkafka is a library for clients.
-    let text = reader.code(dockerfile).as_str().to_ascii_lowercase().replace("rdkafka", "");
+    let text = dockerfile.to_ascii_lowercase().replace("rdkafka", "");
     contains_any(&text, &SIGNS)
 }

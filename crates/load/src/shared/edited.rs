@@ -8,7 +8,7 @@ use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{mention, placeholder};
 use knowledge::script::{File, Uncertainty, is_template};
 use model::Node;
-use reading::container::Gap;
+use reading::gap::{Gap, GapCause};
 use reading::properties::{self, Properties, Property};
 use reading::source::Span;
 use reading::text::Text;
@@ -84,7 +84,11 @@ pub(crate) fn apply_doubt(reader: &mut Reader<'_>, node: &mut Node, doubt: &Unce
         mark_rewritten(
             reader,
             node,
-            model::gap(program, "this command may edit the configuration before Kafka starts"),
+            Gap::new(
+                program,
+                GapCause::StartScript,
+                "this command may edit the configuration before Kafka starts",
+            ),
         );
     }
 }

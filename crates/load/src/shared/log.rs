@@ -4,7 +4,7 @@ use model::Unread;
 use model::file_note::FileNote;
 use reading::budget::{Budget, beyond};
 use reading::compose::Problem;
-use reading::container::Gap;
+use reading::gap::Gap;
 use reading::hash::HashSet;
 use reading::sort::Order as _;
 use reading::source::{FileId, Span};

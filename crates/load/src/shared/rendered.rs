@@ -1,6 +1,6 @@
 //! The files for clients and tools that were filled in for a host. They are read like those on disk.
 
-use reading::container::Gap;
+use reading::gap::Gap;
 use reading::hash::HashMap;
 use reading::source::{FileId, Span};
 use reading::text::Text;

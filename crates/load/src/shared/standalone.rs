@@ -9,8 +9,8 @@ use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{placeholder, provider};
-use model::{Client, ClientKind, Host, Meta, Node, Stack, gap};
-use reading::container::{Gap, UNFILLED_TEMPLATE};
+use model::{Client, ClientKind, Host, Meta, Node, Stack};
+use reading::gap::{Gap, GapCause};
 use reading::properties::Properties;
 use reading::source::{FileId, Span, path};
 use reading::text::Text;
@@ -33,11 +33,13 @@ fn incomplete(properties: &Properties, to_fill: Option<Span>) -> Option<Gap> {
         "zookeeper.connect",
     ];
     if let Some(span) = to_fill {
-        return Some(gap(span, UNFILLED_TEMPLATE));
+        return Some(Gap::unfilled_template(span));
     }
     let first = properties.properties.first()?;
     let is_part = !properties.properties.iter().any(|p| NEEDED.contains(&p.key.as_str()));
-    is_part.then(|| gap(first.key.span(), "its file sets no roles, listeners or controllers"))
+    is_part.then(|| {
+        Gap::new(first.key.span(), GapCause::PartialFile, "its file sets no roles, listeners or controllers")
+    })
 }
 
 /// The first part that another program replaces before Kafka reads the file. If there are only property files

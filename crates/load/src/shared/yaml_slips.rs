@@ -3,7 +3,7 @@
 use super::prelude::*;
 use super::yaml_fields;
 use model::slip::{Mistake, Slip};
-use reading::yaml::{Kind, NodeId, Problem, is_refused_tab};
+use reading::yaml::{Kind, NodeId, Problem};
 
 /// The keys that replace an earlier one of their mapping.
 pub(crate) fn repeated_keys(tree: &Tree) -> Vec<Slip> {
@@ -50,9 +50,8 @@ pub(crate) fn syntax_error(tree: &Tree) -> Option<Slip> {
         let is_tag = tree.source().get(span.range().start.saturating_sub(1)..)?.starts_with("{{");
         let why = match problem {
             Problem::NoValue { .. } if is_tag => "a value that starts with `{{` must be in quotes",
-            // Of the faults that have no explanation of ours, libyaml accepts some.
-            Problem::Syntax { message, .. } if !message.starts_with("this is not ") => message,
-            Problem::Refused { message, .. } if is_refused_tab(problem) => message,
+            Problem::Syntax { message, stops_libyaml: true, .. }
+            | Problem::Refused { message, is_tab: true, .. } => message,
             Problem::UnknownAlias { .. } => {
                 "there is no anchor for this alias; text that starts with `*` needs quotes"
             }

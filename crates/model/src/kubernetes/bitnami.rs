@@ -15,6 +15,8 @@ pub struct BitnamiRelease {
     pub place: Span,
     /// The files do not say under which name or in which namespace, so its Services may have other names.
     pub is_unnamed: bool,
+    /// No file installs it; its values were recognised by their keys.
+    pub is_by_hand: bool,
     /// The versions of the chart that it may get, the oldest first.
     pub versions: Vec<Version>,
     /// The key of the values of an umbrella chart below which its own are.

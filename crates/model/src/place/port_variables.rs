@@ -10,7 +10,7 @@ use knowledge::image::variable::names_server;
 use knowledge::kafka::listener::Listener;
 use knowledge::neighbour::proxy::may_be_proxy;
 use reading::compose::Problem;
-use reading::container::{Port, only_hides_variables};
+use reading::container::Port;
 use reading::text::Slice;
 
 impl Model {
@@ -55,7 +55,7 @@ impl Model {
     pub fn client_port_variable(&self, node: &Node) -> Option<&str> {
         let (project, process) = (self.deployment_of(node.process)?, self.process_of(node)?);
         // The service that it extends may have more ports.
-        if process.environment_incomplete.as_ref().is_some_and(|gap| !only_hides_variables(gap)) {
+        if process.environment_incomplete.as_ref().is_some_and(|gap| !gap.only_hides_variables()) {
             return None;
         }
 

@@ -16,7 +16,8 @@ use super::service_env_files::{EnvFile, files, one_file};
 use super::values::Values;
 use super::variable_table::Table;
 use super::variables::Variables;
-use crate::container::{Gap, OtherOption, Variable};
+use crate::container::{OtherOption, Variable};
+use crate::gap::{Gap, GapCause};
 use crate::hash::HashSet;
 use crate::interpolate::Value;
 use crate::sort::Order as _;
@@ -93,7 +94,7 @@ fn inline(
 
         let node = layer.at.node;
         if !state.spend(&values, node) {
-            *incomplete = Some(Gap { span: values.span(node), why: TOO_LARGE.to_owned() });
+            *incomplete = Some(Gap::new(values.span(node), GapCause::OverLimit, TOO_LARGE));
             continue;
         }
 
@@ -101,7 +102,7 @@ fn inline(
         if is_mapping {
             if values.is_template(node) {
                 *incomplete =
-                    Some(Gap { span: values.span(node), why: "the environment is a template".to_owned() });
+                    Some(Gap::new(values.span(node), GapCause::Placeholder, "the environment is a template"));
                 continue;
             }
             let root = state.scope(0);
@@ -316,7 +317,7 @@ fn list(
         let Some(text) = values.string(*item) else {
             let span = values.span(*item);
             if values.file.has_template {
-                *incomplete = Some(Gap { span, why: "an entry is a template".to_owned() });
+                *incomplete = Some(Gap::new(span, GapCause::Placeholder, "an entry is a template"));
             } else {
                 problems.refuse(span, Some(service), "an entry of `environment` is not a string");
                 if let Some(meant) = pair(values, *item) {
@@ -374,7 +375,7 @@ fn is_quoted(s: &str) -> bool {
 fn entry(values: &Values, text: Slice<'_>, incomplete: &mut Option<Gap>) -> Option<Variable> {
     let (name, value) = text.split_once(b'=').map_or((text, None), |(name, value)| (name, Some(value)));
     if name.has_hole() {
-        *incomplete = Some(Gap { span: name.span(), why: "the name of a variable is unknown".to_owned() });
+        *incomplete = Some(Gap::new(name.span(), GapCause::Placeholder, "the name of a variable is unknown"));
         return None;
     }
     let value = match value {

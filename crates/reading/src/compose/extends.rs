@@ -10,7 +10,7 @@ use super::loading::Loading;
 use super::model::{Layer, Model, Reset, State, apply_one};
 use super::problem::Problem;
 use super::{canonical, file_checks};
-use crate::container::Gap;
+use crate::gap::{Gap, GapCause};
 use crate::hash::HashMap;
 use crate::source::{Span, path};
 use crate::text::Text;
@@ -31,7 +31,7 @@ struct Base {
 
 /// The maximum length of a chain of `extends`. Real ones have three links.
 const DEPTH: u32 = 32;
-pub(super) const TOO_LONG: &str = "more than 32 services extend one another in a chain";
+const TOO_LONG: &str = "more than 32 services extend one another in a chain";
 
 /// Is the value of `extends` the path of a file? Compose takes it as the name of a service.
 pub(super) fn names_file(tree: &yaml::Tree, extends: NodeId) -> bool {
@@ -151,8 +151,8 @@ impl Loading<'_, '_> {
             None => model,
         };
         let Some(known) = service.known() else {
-            let why = "the name of the service in `extends` is unknown".to_owned();
-            self.problems.add(span, Problem::NotSeen(Gap { span, why }));
+            let why = "the name of the service in `extends` is unknown";
+            self.problems.add(span, Problem::NotSeen(Gap::new(span, GapCause::Placeholder, why)));
             return None;
         };
         let Some(found) = self.models.get(base).and_then(|m| m.services.position(known)) else {
@@ -233,8 +233,7 @@ impl Loading<'_, '_> {
     }
 
     fn too_long(&mut self, span: Span) {
-        let why = TOO_LONG.to_owned();
-        self.problems.add(span, Problem::NotSeen(Gap { span, why }));
+        self.problems.add(span, Problem::NotSeen(Gap::new(span, GapCause::TooManyFiles, TOO_LONG)));
     }
 
     /// The services of another file, before their own `extends` are resolved.

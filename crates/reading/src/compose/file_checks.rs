@@ -5,7 +5,7 @@ use super::parsed::Parsed;
 use super::problem::{Problem, Problems};
 use super::scalar;
 use super::values::Values;
-use crate::container::Gap;
+use crate::gap::{Gap, GapCause};
 use crate::interpolate::{self, Value};
 use crate::source::{Sources, Span};
 use crate::yaml::{self, Kind, NodeId, Plain};
@@ -27,8 +27,8 @@ pub(super) fn syntax(sources: &Sources, parsed: &Parsed, problems: &mut Problems
             continue;
         }
         if parsed.has_template && !matches!(problem, yaml::Problem::DuplicateKey { .. }) {
-            let why = "this file is a template".to_owned();
-            problems.add(span, Problem::NotSeen(Gap { span, why }));
+            let why = "this file is a template";
+            problems.add(span, Problem::NotSeen(Gap::new(span, GapCause::Placeholder, why)));
             continue;
         }
         let refused = |message: String| Problem::Syntax { span, message, inside: None };

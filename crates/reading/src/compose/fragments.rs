@@ -15,7 +15,7 @@ use super::options::Spec;
 use super::problem::Problem;
 use super::recognise::OVERRIDE;
 use crate::by_name::{self, COMPOSE_FILES};
-use crate::container::Gap;
+use crate::gap::{Gap, GapCause};
 use crate::hash::{HashMap, HashSet};
 use crate::sort::{self, Order as _};
 use crate::source::{FileId, ReadError, Sources, path};
@@ -395,5 +395,5 @@ fn unread_includer(lack: &Lack, file: &str) -> Problem {
         lack.message,
         ReadError::Outside
     );
-    Problem::NotSeen(Gap { span: lack.span, why })
+    Problem::NotSeen(Gap::new(lack.span, GapCause::Elsewhere, why))
 }

@@ -14,7 +14,7 @@ use super::problem::Problem;
 use super::values::Values;
 use super::variables::Variables;
 use super::{project_env_files, resources, schema, service, windows_paths};
-use crate::container::Gap;
+use crate::gap::{Gap, GapCause};
 use crate::interpolate::Value;
 use crate::source::{FileId, ReadError, Span, path};
 use crate::text::Text;
@@ -23,14 +23,11 @@ use crate::yaml::NodeId;
 /// The maximum number of includes in one project. Without it, files with two includes each, nested thirty deep,
 /// would mean a billion.
 const INCLUDES: u32 = 2_000;
-pub(super) const TOO_MANY: &str = "there are more than 2000 includes";
+const TOO_MANY: &str = "there are more than 2000 includes";
 
 /// The maximum length of a chain of includes. Each link takes room on the stack.
 const DEPTH: usize = 32;
-pub(super) const TOO_DEEP: &str = "includes are nested more than 32 deep";
-
-/// What a gap says before the reason, if a file in `include` or `extends` is there, but not read.
-pub(super) const UNREADABLE: &str = " could not be read: ";
+const TOO_DEEP: &str = "includes are nested more than 32 deep";
 
 impl Loading<'_, '_> {
     /// Merges what `include` brings in, the last entry at the bottom (compose-go `loader/include.go`). `own` is
@@ -46,8 +43,7 @@ impl Loading<'_, '_> {
         for item in values.tree().items(include) {
             if self.includes >= INCLUDES {
                 let span = values.span(*item);
-                let why = TOO_MANY.to_owned();
-                self.problems.add(span, Problem::NotSeen(Gap { span, why }));
+                self.problems.add(span, Problem::NotSeen(Gap::new(span, GapCause::TooManyFiles, TOO_MANY)));
                 break;
             }
             self.includes += 1;
@@ -125,8 +121,7 @@ impl Loading<'_, '_> {
             return None;
         }
         if self.including.len() >= DEPTH {
-            let why = TOO_DEEP.to_owned();
-            self.problems.add(span, Problem::NotSeen(Gap { span, why }));
+            self.problems.add(span, Problem::NotSeen(Gap::new(span, GapCause::TooManyFiles, TOO_DEEP)));
             return None;
         }
         let named = get("project_directory").and_then(|n| values.text(n)).filter(|t| !t.as_str().is_empty());
@@ -213,13 +208,14 @@ impl Loading<'_, '_> {
     /// The file that `include` or `extends` names. Reports it if it cannot be read.
     pub(super) fn referred_file(&mut self, text: &Text, folder: &str, what: &'static str) -> Option<FileId> {
         let span = text.span();
-        let mut not_seen = |why: String| self.problems.add(span, Problem::NotSeen(Gap { span, why }));
+        let mut not_seen =
+            |cause, why: String| self.problems.add(span, Problem::NotSeen(Gap::new(span, cause, why)));
         let Some(known) = text.known() else {
-            not_seen(format!("the name of the file in `{what}` is unknown"));
+            not_seen(GapCause::Placeholder, format!("the name of the file in `{what}` is unknown"));
             return None;
         };
         if known.contains("://") || known.starts_with("git@") {
-            not_seen(format!("the file in `{what}` is remote"));
+            not_seen(GapCause::Elsewhere, format!("the file in `{what}` is remote"));
             return None;
         }
         let path = self.locate(folder, text)?;
@@ -237,8 +233,9 @@ impl Loading<'_, '_> {
                 None
             }
             Err(reason) => {
-                let why = format!("the file {path} in `{what}`{UNREADABLE}{reason}");
-                self.problems.add(span, Problem::NotSeen(Gap { span, why }));
+                let why = format!("the file {path} in `{what}` could not be read: {reason}");
+                self.problems
+                    .add(span, Problem::NotSeen(Gap::new(span, GapCause::of_unreadable(&reason), why)));
                 None
             }
         }

@@ -13,7 +13,6 @@ use super::store::Store;
 use super::values::Values;
 use super::variables::Variables;
 use super::{other_options, resources, service, volumes};
-use crate::container::only_hides_variables;
 use crate::hash::HashSet;
 use crate::interpolate::Value;
 use crate::source::Content;
@@ -150,7 +149,7 @@ pub(super) fn load(
 fn may_hide_declarations(problem: &Problem) -> bool {
     match problem {
         Problem::MissingReference { what, .. } => *what != "env_file",
-        Problem::NotSeen(gap) => !only_hides_variables(gap),
+        Problem::NotSeen(gap) => !gap.only_hides_variables(),
         Problem::Syntax { .. } | Problem::NotUtf8 { .. } | Problem::Unreadable { .. } => true,
         _ => false,
     }

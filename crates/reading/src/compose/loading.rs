@@ -8,7 +8,7 @@ use super::problem::{Problem, Problems};
 use super::store::Store;
 use super::values::{Scope, Values};
 use super::variables::Variables;
-use crate::container::Gap;
+use crate::gap::{Gap, GapCause};
 use crate::hash::{HashMap, HashSet};
 use crate::source::FileId;
 use crate::text::Text;
@@ -145,7 +145,7 @@ impl<'r, 'a> Loading<'r, 'a> {
         }
         self.entries = 0;
         let span = values.span(node);
-        self.problems.add(span, Problem::NotSeen(Gap { span, why: TOO_LARGE.to_owned() }));
+        self.problems.add(span, Problem::NotSeen(Gap::new(span, GapCause::OverLimit, TOO_LARGE)));
         false
     }
 

@@ -65,7 +65,6 @@ mod layers;
 mod lists;
 mod scalar;
 mod schema;
-mod unseen;
 mod values;
 
 // What `docker stack deploy` lacks.
@@ -90,4 +89,3 @@ pub use recognise::{default_files, is_default_file};
 pub use stack_format::{ComposeOnly, Feature, compose_only_parts};
 pub use start::{Basis, Creates, Start, Starts, stage_in};
 pub use starts::{Known, Purpose};
-pub use unseen::Unseen;

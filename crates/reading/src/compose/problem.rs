@@ -2,8 +2,8 @@
 
 use std::mem::discriminant;
 
-use crate::container::Gap;
 use crate::dotenv::{self, Dotenv};
+use crate::gap::Gap;
 use crate::hash::HashSet;
 use crate::interpolate::{self, ProblemKind};
 use crate::source::{ReadError, Sources, Span};

@@ -1,7 +1,8 @@
 //! What a resolved project consists of.
 
 use super::problem::Problem;
-use crate::container::{Gap, Mount, OtherOption, Port, Switches, Variable, Words};
+use crate::container::{Mount, OtherOption, Port, Switches, Variable, Words};
+use crate::gap::Gap;
 use crate::hash::{HashMap, HashSet};
 use crate::source::{FileId, Span, path};
 use crate::text::Text;

@@ -11,7 +11,8 @@ use super::project::{Attachment, HealthLimits, Service};
 use super::references::{contexts, depends_on, models, needs, secrets};
 use super::values::Values;
 use super::{build, clashes, environment, forms, mounts, network, ports, scalar, service_env_files, words};
-use crate::container::{Gap, Switches, Words};
+use crate::container::{Switches, Words};
+use crate::gap::{Gap, GapCause};
 use crate::hash::{HashMap, HashSet};
 use crate::source::Span;
 use crate::text::Text;
@@ -63,8 +64,11 @@ pub(super) fn read(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: 
     let (environment, mut environment_incomplete, env_files) =
         environment::read(state, name, raw, is_on && !state.is_draft());
     if let Some(span) = raw.unread_base {
-        environment_incomplete
-            .get_or_insert(Gap { span, why: "the service that it extends was not read".into() });
+        environment_incomplete.get_or_insert(Gap::new(
+            span,
+            GapCause::Elsewhere,
+            "the service that it extends was not read",
+        ));
     }
     if is_on && !state.is_draft() {
         service_env_files::look_at_labels(state, raw);

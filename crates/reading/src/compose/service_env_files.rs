@@ -10,8 +10,9 @@ use super::values::Values;
 use super::variable_table::Table;
 use super::variables::Variables;
 use super::{canonical, scalar, windows_paths};
-use crate::container::{ENV_FILE, Gap, OtherOption, Variable, env_file_option};
+use crate::container::{OtherOption, Variable, env_file_option};
 use crate::dotenv;
+use crate::gap::{Gap, GapCause};
 use crate::hash::HashMap;
 use crate::interpolate::Value;
 use crate::source::{FileId, ReadError, Span, path};
@@ -92,7 +93,7 @@ fn open(state: &mut Loading<'_, '_>, folder: &str, text: &Text) -> (String, Resu
     (path, found)
 }
 
-/// Reports why a file that the key `what` names could not be read, and returns the reason. People call it `name`.
+/// Reports why a file that the key `what` names could not be read, and returns the gap. People call it `name`.
 fn not_read(
     state: &mut Loading<'_, '_>,
     span: Span,
@@ -100,17 +101,23 @@ fn not_read(
     what: &'static str,
     name: &str,
     reason: &ReadError,
-) -> String {
-    let why = format!("{name} {path} could not be read: {reason}");
+) -> Gap {
+    let cause = match (what, reason) {
+        ("env_file", ReadError::Missing) => GapCause::MissingEnvFile(path.clone()),
+        ("env_file", ReadError::Outside) if !path::is_absolute(&path) => GapCause::OutsideEnvFile,
+        ("env_file", _) => GapCause::UnreadEnvFile,
+        _ => GapCause::of_unreadable(reason),
+    };
+    let gap = Gap::new(span, cause, format!("{name} {path} could not be read: {reason}"));
     let problem = match reason {
         ReadError::Missing => Problem::MissingReference { span, path, what },
         ReadError::Directory => {
             Problem::Invalid { span, message: format!("the {name} {path} is a directory"), service: None }
         }
-        _ => Problem::NotSeen(Gap { span, why: why.clone() }),
+        _ => Problem::NotSeen(gap.clone()),
     };
     state.problems.add(span, problem);
-    why
+    gap
 }
 
 /// An entry of `env_file`.
@@ -227,9 +234,9 @@ pub(super) fn one_file(
         None => file,
     };
     let Some(known) = file.path.known() else {
-        let why = format!("the name of an {ENV_FILE} is unknown");
-        state.problems.add(span, Problem::NotSeen(Gap { span, why: why.clone() }));
-        *incomplete = Some(Gap { span, why });
+        let gap = Gap::new(span, GapCause::UnreadEnvFile, "the name of an env file is unknown");
+        state.problems.add(span, Problem::NotSeen(gap.clone()));
+        *incomplete = Some(gap);
         return;
     };
     if known == "/dev/null" {
@@ -240,8 +247,7 @@ pub(super) fn one_file(
         Ok(id) => id,
         Err(ReadError::Missing) if !file.required => return,
         Err(reason) => {
-            let why = not_read(state, span, path, "env_file", ENV_FILE, &reason);
-            *incomplete = Some(Gap { span, why });
+            *incomplete = Some(not_read(state, span, path, "env_file", "env file", &reason));
             return;
         }
     };
@@ -258,16 +264,16 @@ pub(super) fn one_file(
             return;
         }
         Some((format, None)) => {
-            *incomplete =
-                Some(Gap { span: format.span(), why: format!("the format of an {ENV_FILE} is unknown") });
+            let why = "the format of an env file is unknown";
+            *incomplete = Some(Gap::new(format.span(), GapCause::UnreadEnvFile, why));
             return;
         }
     };
     let dotenv = state.store.dotenv(id, is_raw);
     state.problems.add_dotenv(&dotenv);
     if dotenv.is_refused() && state.view == View::Rules {
-        let why = format!("{ENV_FILE} {path} could only be read in part");
-        *incomplete = Some(Gap { span, why });
+        let why = format!("env file {path} could only be read in part");
+        *incomplete = Some(Gap::new(span, GapCause::UnreadEnvFile, why));
     }
     let scope = state.scope(0);
     let before = |name: &str| match scope.variables.lookup(name) {

@@ -18,7 +18,7 @@ mod tests;
 
 use std::cell::Cell;
 
-use crate::container::Gap;
+use crate::gap::{Gap, GapCause};
 use crate::hash::HashMap;
 use crate::interpolate::{self, Unset, Value, interpolate};
 use crate::source::{Content, FileId, Span, stand_in};
@@ -246,7 +246,7 @@ pub(crate) fn resolve_within_limit<'v>(
                 };
                 let done = interpolate(text.slice(), &|name| within_limit(lookup(name), &inserted), unset);
                 if inserted.get() > MOST_INSERTED {
-                    gap.get_or_insert_with(|| Gap { span: entry.key.span(), why: TOO_LONG.to_owned() });
+                    gap.get_or_insert_with(|| Gap::new(entry.key.span(), GapCause::OverLimit, TOO_LONG));
                 }
                 resolved.problems.extend(done.problems);
                 Some(done.text)

@@ -18,15 +18,12 @@ const ALIAS_RANGE: (u64, u64) = (400_000, 4_000_000);
 /// Adds something that go-yaml rejects. An empty span is replaced by the character before it.
 pub(super) fn refuse(tree: &mut Tree, source: &str, span: Span, message: impl Into<String>) {
     let span = if span.is_empty() { before(source, span) } else { span };
-    tree.problems.push(Problem::Refused { span, message: message.into() });
+    tree.problems.push(Problem::Refused { span, message: message.into(), is_tab: false });
 }
 
-/// How each refusal of a tab begins.
-const TAB: &str = "there is a tab";
-
-/// Is it a tab that other YAML parsers refuse, too?
-pub fn is_refused_tab(problem: &Problem) -> bool {
-    matches!(problem, Problem::Refused { message, .. } if message.starts_with(TAB))
+fn refuse_tab(tree: &mut Tree, source: &str, span: Span, message: &str) {
+    let span = if span.is_empty() { before(source, span) } else { span };
+    tree.problems.push(Problem::Refused { span, message: message.to_owned(), is_tab: true });
 }
 
 /// Rejects a `...`, which ends a document, before the first document has started.
@@ -40,7 +37,7 @@ pub(super) fn leading_end(tree: &mut Tree, source: &str) {
             if behind.is_some_and(|next| next.is_none_or(|c| matches!(c, ' ' | '\t' | '\r' | '\n'))) {
                 let span = Span::new(tree.file, start..start + 3);
                 let message = "there is nothing before this `...`, which ends a document".to_owned();
-                tree.problems.push(Problem::Syntax { span, message, inside: None });
+                tree.problems.push(Problem::Syntax { span, message, inside: None, stops_libyaml: true });
             }
             return;
         }
@@ -234,7 +231,7 @@ pub(super) fn line_tabs(tree: &mut Tree, text: &str) {
     }
     if !tree.problems.iter().any(|p| matches!(p, Problem::Syntax { .. })) {
         for span in found {
-            refuse(tree, text, span, format!("{TAB} at the start of a line; use spaces"));
+            refuse_tab(tree, text, span, "there is a tab at the start of a line; use spaces");
         }
     }
 }
@@ -265,7 +262,7 @@ pub(super) fn entry_tabs(tree: &mut Tree, text: &str, items: Stretch) {
         }
     }
     for span in found {
-        refuse(tree, text, span, format!("{TAB} after the `-`; use a space"));
+        refuse_tab(tree, text, span, "there is a tab after the `-`; use a space");
     }
 }
 

@@ -108,6 +108,8 @@ pub(super) struct Fault {
     pub(super) message: String,
     /// The bracket or quote that is open there, unless the parser already knows it.
     pub(super) opened: Option<usize>,
+    /// See [`super::Problem::Syntax`].
+    pub(super) stops_libyaml: bool,
 }
 
 /// Explains an error that the parser reports at `at`. `from` is the end of what it read before that, `last` the
@@ -123,6 +125,7 @@ pub(super) fn explain(kind: &ErrorKind, source: &str, at: usize, from: usize, la
         return Fault {
             range: quote..quote + 1,
             message: "this quote is never closed".to_owned(),
+            stops_libyaml: true,
             opened: None,
         };
     }
@@ -136,11 +139,14 @@ pub(super) fn explain(kind: &ErrorKind, source: &str, at: usize, from: usize, la
         let message = "this line is read as part of the value above: it is indented deeper than the keys \
             above it, or the line above has no `:`";
         let start = at - line.trim_start().len();
-        return Fault { range: start..at + 1, message: message.to_owned(), opened };
+        return Fault { range: start..at + 1, message: message.to_owned(), opened, stops_libyaml: true };
     }
 
     let at = refined(kind, source, at, from);
-    Fault { range: range(kind, source, at), message: message(kind, source, at), opened }
+    let explanation = explanation(kind, source, at);
+    let stops_libyaml = explanation.is_some() && !matches!(kind, ErrorKind::UnknownQuotedScalarEscape);
+    let message = explanation.unwrap_or_else(|| format!("this is not valid YAML: {kind}"));
+    Fault { range: range(kind, source, at), message, opened, stops_libyaml }
 }
 
 /// The bracket or quote that is open at `at`, among those after `from`.
@@ -303,7 +309,7 @@ pub(super) fn invisible(source: &str, at: usize) -> Option<(Range<usize>, String
 }
 
 /// What is wrong.
-fn message(kind: &ErrorKind, source: &str, at: usize) -> String {
+fn explanation(kind: &ErrorKind, source: &str, at: usize) -> Option<String> {
     let rest = source.get(at..).unwrap_or_default();
     let words = match kind {
         ErrorKind::UnclosedQuotedScalar => "this quote is never closed",
@@ -313,13 +319,13 @@ fn message(kind: &ErrorKind, source: &str, at: usize) -> String {
         ErrorKind::InvalidQuotedScalarIndent => {
             "a quote is still open here, or this line of a quoted string is not indented enough"
         }
-        ErrorKind::UnclosedFlowCollection { open } => return format!("this `{open}` is never closed"),
+        ErrorKind::UnclosedFlowCollection { open } => return Some(format!("this `{open}` is never closed")),
         ErrorKind::UnexpectedEofFlowSequence => "the file ends before the `]`",
         ErrorKind::UnexpectedEofFlowMapping | ErrorKind::UnexpectedEofImplicitFlowMapping => {
             "the file ends before the `}`"
         }
         ErrorKind::MismatchedFlowCollectionEnd { open, close } => {
-            return format!("`{close}` cannot close a `{open}`");
+            return Some(format!("`{close}` cannot close a `{open}`"));
         }
         ErrorKind::MisplacedFlowCollectionEnd => "this bracket has no opening bracket",
         ErrorKind::ExpectedFlowSequenceSeparator => "a `,` or the closing `]` is missing before this",
@@ -370,10 +376,13 @@ fn message(kind: &ErrorKind, source: &str, at: usize) -> String {
         }
         ErrorKind::InvalidQuotedScalarHexEscape => "an escape has too few hexadecimal digits",
         ErrorKind::UnexpectedCharacter { character: c @ ('@' | '`' | '%') } => {
-            return format!("a string cannot start with `{c}`: put it in quotes");
+            return Some(format!("a string cannot start with `{c}`: put it in quotes"));
         }
         ErrorKind::UnexpectedCharacter { character } if character.is_control() => {
-            return format!("the control character U+{:04X} is not allowed in YAML", u32::from(*character));
+            return Some(format!(
+                "the control character U+{:04X} is not allowed in YAML",
+                u32::from(*character)
+            ));
         }
         ErrorKind::RecursionLimitExceeded => "this is nested too deeply: more than 255 levels",
         ErrorKind::UndeclaredTagHandle => "this tag's handle is not declared",
@@ -382,7 +391,7 @@ fn message(kind: &ErrorKind, source: &str, at: usize) -> String {
         ErrorKind::InvalidDocumentEnd => "nothing may follow `...` on its line",
         ErrorKind::MissingAnchorOrAliasName => "there is no name after `&` or `*`",
         ErrorKind::ExpectedNodeContent => "a value is missing here",
-        kind => return format!("this is not valid YAML: {kind}"),
+        _ => return None,
     };
-    words.to_owned()
+    Some(words.to_owned())
 }

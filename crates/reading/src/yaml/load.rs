@@ -289,7 +289,12 @@ impl<'s, 't> Loader<'s, 't> {
                     let rest = self.source.get(run.start as usize..).unwrap_or_default();
                     let first = rest.chars().next().map_or(0, char::len_utf8);
                     let span = self.span(Stretch::new(run.start as usize, run.start as usize + first));
-                    self.tree.problems.push(Problem::Syntax { span, message, inside: None });
+                    self.tree.problems.push(Problem::Syntax {
+                        span,
+                        message,
+                        inside: None,
+                        stops_libyaml: true,
+                    });
                 }
             }
             _ => {}
@@ -521,14 +526,19 @@ impl<'s, 't> Loader<'s, 't> {
         if let Some((range, message)) = (!self.is_ascii).then(|| fault::invisible(self.source, at)).flatten()
         {
             let span = Span::new(self.tree.file, range);
-            self.tree.problems.push(Problem::Syntax { span, message, inside: None });
+            self.tree.problems.push(Problem::Syntax { span, message, inside: None, stops_libyaml: true });
             return;
         }
         let fault = fault::explain(error.kind(), self.source, at, from, self.last_scalar());
         let span = Span::new(self.tree.file, fault.range);
         let opened = fault.opened.map(|at| Span::new(self.tree.file, at..at + 1));
         let inside = opened.filter(|opened| *opened != span).or_else(|| self.inside(span));
-        self.tree.problems.push(Problem::Syntax { span, message: fault.message, inside });
+        self.tree.problems.push(Problem::Syntax {
+            span,
+            message: fault.message,
+            inside,
+            stops_libyaml: fault.stops_libyaml,
+        });
     }
 
     /// The start of the plain scalar that ends with the last node.

@@ -30,7 +30,6 @@ use std::sync::OnceLock;
 use crate::source::{FileId, Span};
 use crate::text::Text;
 
-pub use check::is_refused_tab;
 pub use merge::Entry;
 pub use parse::{count_events, parse};
 pub use resolve::{Plain, plain};
@@ -78,6 +77,8 @@ pub enum Problem {
         message: String,
         /// The construct that contains the fault: the open bracket or quote, or the key whose value it is in.
         inside: Option<Span>,
+        /// libyaml stops there too. It accepts some of the faults that have no explanation of ours, and more escapes.
+        stops_libyaml: bool,
     },
     /// A duplicate key in one mapping. Compose rejects it; lookups return the last one.
     DuplicateKey {
@@ -112,6 +113,8 @@ pub enum Problem {
         span: Span,
         /// What is wrong.
         message: String,
+        /// It is a tab, which other YAML parsers refuse too.
+        is_tab: bool,
     },
 }
 

@@ -24,10 +24,11 @@ pub fn count_events(source: &str) -> Option<usize> {
 /// takes time even if there are none, so [`Tree::comments`] only has them `with_comments`.
 pub fn parse(file: FileId, source: &Content, with_comments: bool) -> Tree {
     if source.is_full_of_nuls() {
-        return refused(file, 0..0, "it contains NUL bytes; probably UTF-16 without a byte order mark");
+        return refused(file, 0..0, "it contains NUL bytes; probably UTF-16 without a byte order mark", true);
     }
     if source.is_binary() {
-        return refused(file, source.first_invalid().unwrap_or_default(), "this is not UTF-8 text");
+        // The callers that stand for libyaml report the encoding themselves.
+        return refused(file, source.first_invalid().unwrap_or_default(), "this is not UTF-8 text", false);
     }
 
     let mut tree = empty(file, source.text.clone());
@@ -39,8 +40,13 @@ pub fn parse(file: FileId, source: &Content, with_comments: bool) -> Tree {
     tree
 }
 
-fn refused(file: FileId, place: Range<usize>, message: &str) -> Tree {
-    let problem = Problem::Syntax { span: Span::new(file, place), message: message.to_owned(), inside: None };
+fn refused(file: FileId, place: Range<usize>, message: &str, stops_libyaml: bool) -> Tree {
+    let problem = Problem::Syntax {
+        span: Span::new(file, place),
+        message: message.to_owned(),
+        inside: None,
+        stops_libyaml,
+    };
     Tree { problems: vec![problem], ..empty(file, "".into()) }
 }
 

@@ -60,7 +60,7 @@ fn strict(c: &mut Complaints) {
         fs::remove_file(folder.join(host).join("format.sh")).unwrap();
     }
     c.has(&said(&folder, &["--strict"]), &["? cluster id not checked"]);
-    c.lacks(&said(&folder, &["--strict"]), &["KL903"]);
+    c.lacks(&said(&folder, &["--strict"]), &["[KL903]"]);
     c.has(
         &said(&folder, &["--strict", "c0"]),
         &["error[KL903]", "lists controllers that are not in these files"],

@@ -58,7 +58,7 @@ fn many(c: &mut Complaints) {
     write_in(&root, "z", &compose(2, "1@localhost:9093"));
 
     let ran = run::run(&root, &["."]);
-    c.has(&ran.err, &["FAIL z  1 node  will not start", "FAIL 2 other clusters have errors\n"]);
+    c.has(&ran.err, &["FAIL z (1 node) will not start", "FAIL 2 other clusters have errors\n"]);
     c.lacks(&ran.err, &[" k ", " k,"]);
 }
 
@@ -103,10 +103,10 @@ fn gap(c: &mut Complaints) {
     let root = empty("closing-gap");
     write_in(&root, "vm1", &compose(1, "1@localhost:9093").replace("apache/kafka:3.9.1", "acme/stream:1"));
 
-    for (arguments, last_resorts) in [(&[][..], 0), (&["--hints"], 1), (&["--strict"], 1)] {
+    // A printed finding has the action too.
+    for (arguments, in_findings) in [(&[][..], 0), (&["--hints"], 1), (&["--strict"], 1)] {
         let ran = run::run(&root, arguments);
-        let said = ran.out + &ran.err;
-        let times = ["[images]", "kraftlint-nodes/"].map(|advice| said.matches(advice).count());
-        c.equal(&format!("with {arguments:?}"), &[1, last_resorts], &times);
+        let times = [ran.out, ran.err].map(|text| text.matches("kraftlint-nodes/").count());
+        c.equal(&format!("with {arguments:?}"), &[in_findings, 1], &times);
     }
 }

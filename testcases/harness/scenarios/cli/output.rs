@@ -77,7 +77,7 @@ fn hints(c: &mut Complaints) {
         .unwrap();
     let hidden = run::run(&folder, &[""; 0]);
     c.equal("standard output", &"", &hidden.out.as_str());
-    c.has(&hidden.err, &["1 hint", "--hints", "NO_VALUE", "--env"]);
+    c.has(&hidden.err, &["Add --hints to see 1 hint"]);
     for (args, code) in [
         (&["--hints"][..], 0),
         // They decide the exit code.

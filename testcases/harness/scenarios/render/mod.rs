@@ -116,7 +116,7 @@ fn switch(c: &mut Complaints) {
     };
     run::write(&folder, "helm", "");
     run::write(&folder, ".env", "KRAFTLINT_RENDER=1\n");
-    c.has(&without_tools("0"), &["this Helm chart was not rendered, so", "Add --render"]);
+    c.has(&without_tools("0"), &["this Helm chart was not rendered, so", "`--render`"]);
     c.has(&without_tools("1"), &["error[KL903]", "not rendered: helm is not in PATH"]);
     run::write(&folder, "kraftlint.toml", "render = true\n");
     run::refused(&run::run(&folder, &["."]), "unknown key `render`", c);

@@ -2,6 +2,7 @@
 //!
 //! No cluster has a tick beside an error, a warning or an unknown check of its own.
 
+mod consistency;
 mod names;
 mod once;
 mod reasons;
@@ -37,7 +38,8 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     }
     trials.push(trial("summaries::it says why the run fails", exit_codes));
     trials.push(trial("summaries::every format has the same rows", formats));
-    trials.push(trial("summaries::the note names the example of a missing .env", env_example));
+    trials.push(trial("summaries::the entry names the example of a missing .env", env_example));
+    trials.extend(consistency::trials(subjects));
     trials.extend(once::trials(subjects));
     trials.extend(names::trials());
     trials.extend(reasons::trials());
@@ -116,7 +118,7 @@ fn env_example(c: &mut Complaints) {
 
     run::write(folder.path(), "vm2/.env.example", EXAMPLE);
     c.has(&said(&["."]), &["should form a cluster if the missing .env has the same values as its example."]);
-    c.has(&run::run(folder.path(), &["--strict"]).out, &["Copy vm2/.env.example to vm2/.env."]);
+    c.has(&run::run(folder.path(), &["--strict"]).out, &["Copy vm2/.env.example to vm2/.env,"]);
     c.has(&said(&["--env-file", "vm2/.env.example"]), &["should form a cluster."]);
 
     run::write(folder.path(), "vm2/.env", EXAMPLE);

@@ -16,7 +16,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
         invariant("said_once", |subject, c| no_headline_is_repeated(subject.report(), c), subjects);
     trials.extend([
         trial("summaries::findings in a file keep their sentences", output_file),
-        trial("summaries::the last resort is for who asks", last_resort),
+        trial("summaries::a gap has one action", one_action),
         trial("summaries::a problem on many lines is printed once", repeated_problem),
         trial("summaries::a merged finding offers both its safe and its unsafe fixes", safe_and_unsafe_fix),
         trial("summaries::clients of different brokers are not merged", clients_of_different_brokers),
@@ -135,11 +135,12 @@ fn broker_that_lists_itself(c: &mut Complaints) {
     c.lacks(&ran.err, &["the quorum needs"]);
 }
 
-fn last_resort(c: &mut Complaints) {
+fn one_action(c: &mut Complaints) {
     let folder = on_disk(scenes::servers());
-    c.lacks(&run::run(folder.path(), &["."]).err, &["kraftlint-nodes"]);
-    c.has(&run::run(folder.path(), &["--strict"]).err, &["kraftlint-nodes"]);
-    c.has(&run::run(folder.path(), &["show"]).out, &["kraftlint-nodes"]);
+    for args in [&["."][..], &["--strict"], &["show"]] {
+        let ran = run::run(folder.path(), args);
+        c.equal(&format!("helps with {args:?}"), &1, &(ran.out + &ran.err).matches("help:").count());
+    }
 }
 
 fn preview(c: &mut Complaints) {
@@ -158,7 +159,7 @@ fn ignored_secret(c: &mut Complaints) {
         let folder =
             on_disk(scenes::edited(scenes::servers(), &[(1, "log.dirs", &format!("{line}\nlog.dirs"))]));
         let ran = run::run(folder.path(), &["--select", "KL101"]);
-        c.has(&ran.err, &["FAIL", "ignored"]);
+        c.has(&ran.err, &["note", "ignored)"]);
         c.lacks(&ran.err, &["Tulip8xQ2v"]);
     }
 }

@@ -89,7 +89,7 @@ fn private_image(c: &mut Complaints) {
 fn missing_script(c: &mut Complaints) {
     let start = "    command: sh -c '/tmp/edit.sh && /etc/kafka/docker/run'\n    volumes: ['./edit.sh:/tmp/edit.sh', ";
     let text = said(&[("compose.yml", &compose(&[]).replace("    volumes: [", start))], &[]);
-    c.has(&text, &["mounts edit.sh, which does not exist", "Add the missing file"]);
+    c.has(&text, &["(missing file)", "Add edit.sh, or correct the path."]);
     c.lacks(&text, &["kraftlint-nodes"]);
 }
 
@@ -97,7 +97,7 @@ fn id_of_one_node(c: &mut Complaints) {
     let broker = "process.roles=broker\nnode.id=4\ncontroller.quorum.voters=1@oak:9093,2@elm:9093,3@ash:9093\n\
                   controller.listener.names=CONTROLLER\nlisteners=PLAINTEXT://fir4:9092\nlog.dirs=/srv/kafka\n";
     let text = said(&[("compose.yml", &compose(&[])), ("fir4.properties", broker)], &[]);
-    c.has(&text, &["the files do not show the id that fir4 gets from `kafka-storage format`"]);
+    c.has(&text, &["No format command (fir4.properties:1)", "-c fir4.properties"]);
 }
 
 fn rule_to_explain(c: &mut Complaints) {

@@ -1,4 +1,4 @@
-//! Follows each kind of advice for "not known" to the letter, and expects answers.
+//! Performs the action of each kind of gap to the letter, and expects that its entry is gone and all checks have answers.
 
 use std::fs;
 use std::path::Path;
@@ -6,55 +6,35 @@ use std::path::Path;
 use libtest_mimic::Trial;
 
 use super::{
-    BOTH_REVISIONS, MACHINES, SERVICES, TERRAFORM, all, answers, edit, files, form, is_answered,
-    private_image, report, save, two_revisions,
+    BOTH_REVISIONS, MACHINES, SERVICES, TERRAFORM, edit, files, form, is_answered, private_image, report,
+    save, two_revisions,
 };
 use crate::harness::invariants::pastes;
 use crate::harness::support::{Complaints, case, child, needs, run, trial};
 
-/// The files that give such advice, below `crates/checks/src`.
-const GIVERS: &[&str] = &[
-    "run/founding",
-    "base/outcome.rs",
-    "base/diagnostic/supply.rs",
-    "base/wording/supply.rs",
-    "rules/platform/kubernetes/bitnami/unread.rs",
-    "rules/files/unread.rs",
-    "rules/files/partly_seen/mod.rs",
-    "rules/files/partly_seen/values.rs",
-    "rules/files/partly_seen/saved_node.rs",
-    "rules/files/partly_seen/set_aside.rs",
-    "rules/address/controller_port_not_exposed/mod.rs",
-    "rules/quorum/duplicate_node_id/alternatives.rs",
-    "rules/quorum/duplicate_node_id/mod.rs",
-    "rules/quorum/voters_differ/agreed.rs",
-    "rules/sizes/message_size_mismatch/gaps.rs",
-];
+/// The only file that words an action.
+const WORDING: &str = "crates/checks/src/base/diagnostic/gap/wording.rs";
 
-/// Sentences in those files that promise no answer.
-const NO_PROMISE: [&str; 17] = [
+/// Sentences in that file that promise no answer.
+const NO_PROMISE: [&str; 13] = [
     // They only explain.
-    "Some checks were skipped.",
-    "The settings that all pods share",
-    "kubectl stops here",
+    "Kafka ignores cluster.id",
     // No file has the answer, so they ask for a look at the running cluster.
     "Make sure that",
-    "Format every node with the same id",
-    "Find out which value is used",
-    "Add --hints to see all findings",
     // They are about a saved state, which proves nothing.
     "Add the running cluster's limit to the files",
     "Apply the files, and save the state again",
-    // They accept a gap, or are about a file that no answer waits for.
-    "ignore this finding",
-    "pass the file on the command line",
-    "without Kafka clients",
-    "Move its Kafka settings into a smaller file",
-    "(or a copy with all values filled in) on the command line",
-    "the folder that the link points to",
-    // What to do depends on the message of the tool, or on the client's file.
-    "Fix this problem if you can",
-    "Set max.request.size in that file",
+    // What to do depends on the message of the tool, a chart repository, or what else configures the client.
+    "Set max.request.size in this file",
+    "Correct this, and run again",
+    "helm dependency build",
+    // They repeat an action that is followed for further files or names.
+    "Do the same in the other folders",
+    "Check each of the other files",
+    "Each other cluster needs its own folder",
+    "Add these files, or correct the paths",
+    "Add that file, or correct the path",
+    "Set the variables in .env, or pass them with --env",
 ];
 
 const CHART: &str = "=== Chart.yaml\napiVersion: v2\nname: bus\nversion: 1.0.0\n";
@@ -80,8 +60,22 @@ listeners=PLAINTEXT://:9092,CONTROLLER://:9093
 advertised.listeners=PLAINTEXT://{{ inventory_hostname }}:9092
 ";
 
+const STRIMZI_WITH_ZOOKEEPER: &str = "
+=== kafka.yaml
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: bus}
+spec:
+  kafka:
+    version: 3.7.0
+    replicas: 3
+    listeners: [{name: plain, port: 9092, type: internal, tls: false}]
+    storage: {type: persistent-claim, size: 9Gi}
+  zookeeper: {replicas: 3, storage: {type: persistent-claim, size: 1Gi}}
+";
+
 struct Way {
-    /// A part of the advice.
+    /// A part of the entry.
     advice: &'static str,
     files: fn() -> String,
     hidden: &'static [&'static str],
@@ -111,77 +105,90 @@ fn ways() -> Vec<Way> {
 
 fn of_saved_files() -> Vec<Way> {
     vec![
-        way("server.properties (with passwords masked)", || TERRAFORM.to_owned(), |at| saved(at, MACHINES)),
-        way("Otherwise, copy", || private_image("compose"), |at| saved(at, SERVICES)),
-        way("If the script that formats the node is elsewhere", without_format_commands, |at| {
-            for host in SERVICES {
-                edit(at, &format!("{host}/format.sh"), "true", "kafka-storage.sh format");
-            }
+        way("If it does, copy server.properties", || TERRAFORM.to_owned(), |at| saved(at, MACHINES)),
+        way(
+            "If Kafka is running, copy server.properties and meta.properties from each node to a folder with its \
+             name, such as kraftlint-nodes/c0/",
+            || private_image("compose"),
+            |at| saved(at, SERVICES),
+        ),
+        way("a command or script may change the settings", with_start_script, |at| saved(at, SERVICES)),
+        way("a file inside the image", with_file_in_image, |at| saved(at, SERVICES)),
+        way("which Kafka settings each host gets", only_inventory, |at| saved(at, MACHINES)),
+        way(
+            "which settings the operator gives the nodes",
+            || STRIMZI_WITH_ZOOKEEPER.to_owned(),
+            |at| {
+                save(at, MACHINES);
+                &["kraftlint-nodes"]
+            },
+        ),
+        way("Put each node's format command into a script", without_format_commands, |at| {
+            let line = |host| {
+                format!("kafka-storage.sh format -t {} -c {host}/server.properties\n", super::CLUSTER_ID)
+            };
+            run::write(at, "format.sh", SERVICES.map(line).concat());
             &[]
         }),
-        way("fill in the placeholders in a copy for each node", only_template, |at| {
+        way("In a new folder filled/", only_template, |at| {
             let template = fs::read_to_string(at.join("templates/server.properties.j2")).unwrap();
             for (number, host) in [("1", "oak"), ("2", "elm"), ("3", "ash")] {
                 let copy = template.replace("{{ number }}", number).replace("{{ inventory_hostname }}", host);
-                run::write(at, format!("copies/{host}.properties"), copy);
+                run::write(at, format!("filled/{host}.properties"), copy);
             }
             // The next run asks for this.
             run::write(
                 at,
-                "copies/format.sh",
+                "filled/format.sh",
                 "kafka-storage.sh format -t Mx4tG0nVQ7e2rWb9ZyHcuA -c \"$1\"\n",
             );
-            &["copies"]
+            &["filled"]
         }),
-        way("each running node's meta.properties", without_format_commands, |at| {
+        way("If Kafka is running, copy meta.properties", with_computed_cluster_id, |at| {
             save(at, MACHINES);
             for host in SERVICES {
                 fs::remove_file(at.join("kraftlint-nodes").join(host).join("server.properties")).unwrap();
             }
             &[]
         }),
-        way("Add each node's --override settings", with_override, |at| {
+        way("Each copy needs its node's --override settings", with_override, |at| {
             save(at, MACHINES);
             edit(at, "kraftlint-nodes/b7/server.properties", "node.id=7\n", "node.id=1\nnode.id=7\n");
             &[]
         }),
-        way("run kraftlint on kraftlint-nodes alone", with_unknown_ports, |at| {
+        way("check them with `kraftlint kraftlint-nodes`", with_unknown_ports, |at| {
             save(at, MACHINES);
             &["kraftlint-nodes"]
         }),
+        Way {
+            prepare: |at| saved(at, MACHINES),
+            ..way("Run kraftlint on the folder kraftlint-nodes alone", with_own_provider, |_| {
+                &["kraftlint-nodes"]
+            })
+        },
         way("Write the value into the node's file", with_provider, |at| {
             edit(at, "kraftlint-nodes/b7/server.properties", "${env:LIMIT}", "6000000");
-            &[]
-        }),
-        way("change it in the saved file, too", with_old_saved_file, |at| {
-            edit(at, "kraftlint-nodes/b7/server.properties", "=5500000", "=6000000");
             &[]
         }),
     ]
 }
 
-fn with_dockerfile(at: &Path) -> &'static [&'static str] {
-    run::write(at, "image/Dockerfile", "FROM apache/kafka:4.1.0\nENV KAFKA_PROCESS_ROLES=controller\n");
-    configured(at, "[images]\n\"hub.example.com/bus\" = \"image/Dockerfile\"\n", &[])
-}
-
 fn of_values() -> Vec<Way> {
     vec![
-        way("Set the variables in .env, or pass them with --env", || form("compose"), |_| &["--env", "id=7"])
-            .hiding(&["id"]),
+        way("Run again with `--env id=VALUE`", || form("compose"), |_| &["--env", "id=7"]).hiding(&["id"]),
+        way("Run again with `--env STAGE=VALUE`", with_variable_env_file, |_| &["--env", "STAGE=live"]),
+        way("Set them in the .env file next to the compose file", with_many_variables, |at| {
+            run::write(at, ".env", "ID=7\nLIMIT=6000000\nRACK=a\nTHREADS=8\n");
+            &[]
+        }),
         way(
-            "under [images] in kraftlint.toml",
-            || private_image("compose"),
-            |at| configured(at, "[images]\n\"hub.example.com/bus\" = \"apache\"\n", &[]),
+            "If image/Dockerfile builds it, add this line at the top of ./kraftlint.toml: \
+             images.\"hub.example.com/bus\" = \"image/Dockerfile\"",
+            || private_image("compose") + "=== image/Dockerfile\nFROM apache/kafka:4.1.0\n",
+            |at| configured(at, "images.\"hub.example.com/bus\" = \"image/Dockerfile\"\n", &[]),
         ),
-        way("Map the image to its Dockerfile under [images]", || private_image("compose"), with_dockerfile),
         way(
-            "If you have the image's Dockerfile",
-            || private_image("compose").replace("KAFKA_PROCESS_ROLES: \"controller\"", "TZ: UTC"),
-            with_dockerfile,
-        ),
-        way(
-            "a plain number there",
+            "Write its number of bytes there",
             || form("compose").replace("=5000000", "={{ size }}"),
             |at| edited(at, "producer.properties", "{{ size }}", "5000000"),
         ),
@@ -191,15 +198,35 @@ fn of_values() -> Vec<Way> {
             |at| edited(at, "site.yml", "group", "group | default('trees')"),
         ),
         way("Run only one replica", with_copies, |at| edited(at, "compose.yml", "${COPIES}", "1")),
+        way(
+            "Set replicas to the number that you actually run",
+            || with_copies().replace("${COPIES}", "0"),
+            |at| edited(at, "compose.yml", "replicas: 0", "replicas: 1"),
+        ),
         way("before you scale it up", with_spare, |at| edited(at, "compose.yml", "${SPARE:-7}", "8")),
         way("Set it in the resource", without_limit_in_resource, |at| {
             edited(at, "kafka.yaml", "num.io.threads=8", "message.max.bytes=6000000")
         }),
-        way("Use the host names from the controllers' listeners", with_other_name, |at| {
+        way("Use the same host name in the quorum settings", with_other_name, |at| {
             edited(at, "b7/server.properties", "alias.example.net", "c0.example.net")
         }),
         way(
-            "Save your `helm install` command",
+            "Save this line as install.sh",
+            || moved("bitnami", &["install.sh"]),
+            |at| {
+                fs::rename(at.join("more/install.sh"), at.join("install.sh")).unwrap();
+                &[]
+            },
+        ),
+        way("Spell it the same way on every node", with_two_spellings, |at| {
+            edited(at, "b7/format.sh", "HcuB", "HcuA")
+        }),
+        way("Move this limit from the broker to the producer", with_limit_on_broker, |at| {
+            edit(at, "b7/server.properties", "max.request.size=5000000\n", "");
+            edited(at, "send.py", "**options", "max_request_size=5000000, **options")
+        }),
+        way(
+            "Add the exact chart version there",
             || form("bitnami").replace(BITNAMI_VERSION, ""),
             |at| edited(at, "install.sh", "-f ", &format!("{BITNAMI_VERSION}-f ")),
         ),
@@ -209,23 +236,38 @@ fn of_values() -> Vec<Way> {
 /// All values are known, but something that was not used may change them.
 fn of_unused_things() -> Vec<Way> {
     vec![
-        way("If this file is unused", with_unused_broker, |_| &["--exclude", "b8.properties"]),
-        way("If no node uses the file", with_unread_settings, |_| &["--exclude", "Vagrantfile"]),
-        way("Add --render to check the overlay", with_overlay, |_| &["--render"]),
+        way("If this file is unused, run again with `--exclude b8.properties`", with_unused_broker, |_| {
+            &["--exclude", "b8.properties"]
+        }),
+        way(
+            "If it plays no part in deploying Kafka, run again with `--exclude Vagrantfile`",
+            with_unread_settings,
+            |_| &["--exclude", "Vagrantfile"],
+        ),
+        way("If a node uses it, check it with `kraftlint . c2/server.properties.bak`", with_backup, |_| {
+            &[".", "c2/server.properties.bak"]
+        }),
+        way("Name the file on the command line", with_other_text, |at| {
+            edit(at, "b7/broker.txt", "For the broker\n", "");
+            &[".", "b7/broker.txt"]
+        }),
+        way("Skip the files and folders without Kafka clients", with_large_source, |_| &["--exclude", "gen"]),
         way("To check that value", with_exported_id, |_| &["--env", "ID=7"]),
-        way("If the producer writes to this cluster, lower its limit", with_other_producer, |at| {
-            edited(at, "send.py", "9000000", "4000000")
+        way("If it does, set its limit to at most 6000000 bytes", with_other_producer, |at| {
+            edited(at, "send.py", "9000000", "6000000")
         }),
-        way("If the messages do not compress that well", with_compression, |at| {
-            edited(at, "send.py", "9000000", "4000000")
+        way("If they may not, set its limit to at most 6000000 bytes", with_compression, |at| {
+            edited(at, "send.py", "9000000", "6000000")
         }),
-        way("If producers write to this topic or broker, raise it", with_other_topic, |at| {
-            edited(at, "topics.tf", "2000000", "6000000")
+        way(
+            "If producers write to this topic or broker, set the limit to at least 5000000 bytes",
+            with_other_topic,
+            |at| edited(at, "topics.tf", "2000000", "5000000"),
+        ),
+        way("in that controller's listener", with_other_interface, |at| {
+            edited(at, "c0/server.properties", "admin.example.net", "c0.example.net")
         }),
-        way("Use the same address in both places", with_other_interface, |at| {
-            edited(at, "c0/server.properties", "admin.example.net", "")
-        }),
-        way("Use the node's own address in the voter list", with_moved_host, |at| {
+        way("at an address that is not known to be its own", with_moved_host, |at| {
             edited(at, "c2/server.properties", "c9.example.org", "c2.example.net")
         }),
     ]
@@ -234,19 +276,7 @@ fn of_unused_things() -> Vec<Way> {
 /// The first run leaves out `more/`, as if it were elsewhere.
 fn of_other_files() -> Vec<Way> {
     vec![
-        way("pass the files of all nodes to kraftlint in one run", || moved("properties", &["c2/"]), |_| &[]),
-        way("run kraftlint on a folder that contains all three", without_playbook, |at| {
-            fs::rename(at.join("more/site.yml"), at.join("site.yml")).unwrap();
-            &[]
-        }),
-        way(
-            "If some of its values files are elsewhere",
-            || moved("bitnami", &["values.yaml"]),
-            |at| {
-                fs::rename(at.join("more/values.yaml"), at.join("values.yaml")).unwrap();
-                &[]
-            },
-        ),
+        way("Add the folder that has the other nodes", || moved("properties", &["c2/"]), |_| &[]),
         Way {
             prepare: include_from_other_work_tree,
             ..way("a folder that contains both files", || form("compose"), |_| &[])
@@ -262,36 +292,34 @@ fn of_other_files() -> Vec<Way> {
         Way {
             prepare: add_distant_overlay,
             ..way(
-                "Pass the base compose file and this file with -f",
+                "Name both files: run again with `-f BASE_FILE -f tuning/compose.big.yml`",
                 || form("compose"),
                 |_| &["-f", "bus/compose.yml", "-f", "tuning/compose.big.yml"],
             )
         },
-        way("Add the missing file", with_missing_file, |at| {
+        way("Add b7.properties, or correct the path", with_missing_file, |at| {
             fs::rename(at.join("more/b7.properties"), at.join("b7.properties")).unwrap();
             &[]
         }),
-        way("If another compose file has it", with_image_elsewhere, |_| {
-            &["-f", "compose.yml", "-f", "more/images.yml"]
+        way("`-f BASE_FILE -f compose.yml`", with_image_elsewhere, |_| {
+            &["-f", "more/images.yml", "-f", "compose.yml"]
         }),
         way("together with its Kafka resource", with_lone_pools, |_| &[]),
-        way("add a [[project]] with `files` and `env_files`", with_env_file, |at| {
-            configured(at, "[[project]]\nfiles = [\"compose.yml\"]\nenv_files = [\"env/elm1.env\"]\n", &[])
+        way("If you start Compose with it, run again with `--env-file env/elm1.env`", with_env_file, |_| {
+            &["--env-file", "env/elm1.env"]
         }),
-        way("If the cluster has data, keep its cluster id and node ids", with_dotenv_example, |at| {
-            fs::copy(at.join(".env.example"), at.join(".env")).unwrap();
+        way("Copy .env.example to .env, and fill in your values", with_missing_dotenv, |at| {
+            run::write(at, ".env", "KAFKA_NODE_ID=7\n");
             &[]
         }),
-        way("--render, which runs `helm template`", || form("manifests") + CHART, |_| &["--render"]),
-        way("--render, which runs `kustomize build`", with_overlay, |_| &["--render"]),
-        way("run `helm template CHART -f VALUES | kraftlint -`", with_release, |at| {
-            let helm = child::command("helm")
-                .args(["template", "./bus", "-f", "live.yaml"])
-                .current_dir(at)
-                .output();
-            run::write(at, "piped/output.yaml", helm.unwrap().stdout);
-            &["piped/output.yaml"]
-        }),
+        way(
+            "this Helm chart was not rendered, so its final manifests were not checked. help: Run again with `--render`",
+            || form("manifests") + CHART,
+            |_| &["--render"],
+        ),
+        way("Run again with `--render`", with_overlay, |_| &["--render"]),
+        way("Render them with your chart", with_release, rendered),
+        way("Render it with the chart and the values", with_installation, rendered),
         Way {
             prepare: edit_after_saving,
             ..way("say so in a comment", two_revisions, |at| {
@@ -300,6 +328,13 @@ fn of_other_files() -> Vec<Way> {
             })
         },
     ]
+}
+
+fn rendered(folder: &Path) -> &'static [&'static str] {
+    let helm =
+        child::command("helm").args(["template", "./bus", "-f", "live.yaml"]).current_dir(folder).output();
+    run::write(folder, "piped/output.yaml", helm.unwrap().stdout);
+    &["piped/output.yaml"]
 }
 
 /// Nothing above the top of a work tree is read.
@@ -352,44 +387,43 @@ pub(super) fn trials() -> Vec<Trial> {
 }
 
 fn follow(number: usize, way: &Way, c: &mut Complaints) {
-    if ["helm template", "--render"].iter().any(|sign| way.advice.contains(sign)) {
+    if ["helm template", "--render", "Render "].iter().any(|sign| way.advice.contains(sign)) {
         needs::renderers();
     }
     let folder = files(&format!("advice-{number}"), &(way.files)(), way.hidden);
-    let before = report(&folder, (way.prepare)(&folder));
-    let helps = answers(&before).chain(all(&before, "unread")).filter_map(|one| one["help"].as_str());
-    c.has(&Vec::from_iter(helps).join("\n"), &[way.advice]);
+    c.has(&printed(&folder, (way.prepare)(&folder)), &[way.advice]);
 
     let args = (way.follow)(&folder);
+    c.lacks(&printed(&folder, args), &["help:", "Incomplete"]);
     is_answered(&report(&folder, args), c);
 }
 
-/// A new kind of advice needs a new [`Way`].
+/// The summary of a run, in one line.
+fn printed(folder: &Path, args: &[&str]) -> String {
+    let ran = run::run(folder, &[args, &["--ignore", "KL310"]].concat());
+    Vec::from_iter(ran.err.split_whitespace()).join(" ")
+}
+
+/// A new action needs a new [`Way`].
 fn each_is_followed(c: &mut Complaints) {
     let known = Vec::from_iter(ways().iter().map(|way| way.advice).chain(NO_PROMISE).chain(pastes::ADVICE));
-    let mut sentences = Vec::new();
-    for giver in GIVERS.iter().map(|giver| case::root().join("crates/checks/src").join(giver)) {
-        let inside = fs::read_dir(&giver).into_iter().flatten().map(|entry| entry.unwrap().path());
-        for file in inside.chain([giver.clone()]).filter(|file| file.is_file()) {
-            sentences.extend(sentences_in(&fs::read_to_string(file).unwrap()));
-        }
-    }
+    let actions = actions_in(&fs::read_to_string(case::root().join(WORDING)).unwrap());
 
-    c.check(sentences.len() > 30, || format!("only {} sentences were found", sentences.len()));
-    for sentence in sentences {
-        c.check(known.iter().any(|part| sentence.contains(part)), || format!("no test follows {sentence:?}"));
+    c.check(actions.len() > 30, || format!("only {} actions were found", actions.len()));
+    for action in actions {
+        // What follows the first `{` is filled in.
+        let start = action.split('{').next().unwrap();
+        let is_followed = known.iter().any(|part| action.contains(part) || part.starts_with(start));
+        c.check(is_followed, || format!("no test follows {action:?}"));
     }
 }
 
-/// The strings in Rust code that begin or end like a sentence. A message does neither.
-fn sentences_in(code: &str) -> Vec<String> {
+/// The strings in Rust code that begin like a sentence. Titles and the sentences that follow them do not.
+fn actions_in(code: &str) -> Vec<String> {
     let lines = Vec::from_iter(code.lines().map(str::trim).filter(|line| !line.starts_with("//")));
     let code = lines.join("\n").replace("\\\n", "");
-    let is_sentence = |text: &&str| {
-        let begins = text.starts_with(char::is_uppercase) && !text.starts_with("ZooKeeper");
-        text.split(' ').count() > 2 && (begins || text.ends_with('.'))
-    };
-    code.split('"').skip(1).step_by(2).filter(is_sentence).map(str::to_owned).collect()
+    let is_action = |text: &&str| text.split(' ').count() > 2 && text.starts_with(char::is_uppercase);
+    code.split('"').skip(1).step_by(2).map(str::trim_start).filter(is_action).map(str::to_owned).collect()
 }
 
 fn saved(folder: &Path, hosts: super::Hosts) -> &'static [&'static str] {
@@ -451,16 +485,15 @@ fn as_saved() -> String {
     text
 }
 
+const LIMIT_FROM_PROVIDER: &str = "${env:LIMIT}\nconfig.providers=env\n\
+    config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider";
+
 fn with_provider() -> String {
-    let provider = "config.providers=env\n\
-                    config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider";
-    as_saved().replace("«limit»", &format!("${{env:LIMIT}}\n{provider}"))
+    as_saved().replace("«limit»", LIMIT_FROM_PROVIDER)
 }
 
-fn with_old_saved_file() -> String {
-    let all = form("properties");
-    let broker = all.split("=== ").find(|file| file.starts_with("b7/server.properties")).unwrap();
-    format!("{all}=== kraftlint-nodes/{}", broker.replace("«limit»", "5500000"))
+fn with_own_provider() -> String {
+    form("properties").replace("«limit»", LIMIT_FROM_PROVIDER)
 }
 
 fn with_spare() -> String {
@@ -496,12 +529,6 @@ fn with_other_name() -> String {
         + "=== kraftlint.toml\none-cluster = true\n"
 }
 
-fn without_playbook() -> String {
-    moved("ansible", &["site.yml"])
-        .replace("=== templates/", "=== templates/kafka-")
-        .replace("src: ", "src: kafka-")
-}
-
 fn with_lone_pools() -> String {
     form("strimzi").replace("=== kafka.yaml", "=== more/kafka.yaml").replacen("---\n", "=== pools.yaml\n", 1)
 }
@@ -522,8 +549,66 @@ fn with_env_file() -> String {
     form("compose").replace("«id»", "${ID:-8}") + "=== env/elm1.env\nID=7\n"
 }
 
-fn with_dotenv_example() -> String {
-    form("compose").replace("«id»", "${ID}") + "=== .env.example\nID=7\n"
+fn with_missing_dotenv() -> String {
+    let without_id = form("compose").replace("      KAFKA_NODE_ID: \"«id»\"\n", "");
+    without_id.replace("  b7:\n", "  b7:\n    env_file: .env\n") + "=== .env.example\nTZ=UTC\n"
+}
+
+fn with_two_spellings() -> String {
+    form("properties").replace("«cluster»", "Mx4tG0nVQ7e2rWb9ZyHcuB")
+}
+
+fn with_limit_on_broker() -> String {
+    let all = form("properties").replace("node.id=«id»\n", "node.id=«id»\nmax.request.size=5000000\n");
+    let (nodes, _) = all.split_once("=== producer.properties").unwrap();
+    format!(
+        "{nodes}=== send.py\nfrom kafka import KafkaProducer\nKafkaProducer(bootstrap_servers='b7.example.net:9092', **options)\n"
+    )
+}
+
+fn with_backup() -> String {
+    form("properties").replace("=== c2/server.properties", "=== c2/server.properties.bak")
+}
+
+fn with_other_text() -> String {
+    form("properties").replace("=== b7/server.properties\n", "=== b7/broker.txt\nFor the broker\n")
+}
+
+fn with_large_source() -> String {
+    let padding = "# generated\n".repeat(20_000);
+    form("compose") + "=== gen/api.py\nKafkaProducer(bootstrap_servers='b7:9092')\n" + &padding
+}
+
+fn with_many_variables() -> String {
+    let more = "${ID}\n      KAFKA_BROKER_RACK: ${RACK}\n      KAFKA_NUM_IO_THREADS: ${THREADS}";
+    form("compose").replace("\"«id»\"", more).replace("«limit»", "${LIMIT}")
+}
+
+fn with_variable_env_file() -> String {
+    form("compose").replace("  b7:\n", "  b7:\n    env_file: ${STAGE}.env\n") + "=== live.env\nTZ=UTC\n"
+}
+
+fn with_start_script() -> String {
+    let command = "  b7:\n    command: sh -c 'source /opt/site/env.sh; /etc/kafka/docker/run'\n";
+    form("compose").replace("  b7:\n", command)
+}
+
+fn with_file_in_image() -> String {
+    let command = "  b7:\n    command: /opt/kafka/bin/kafka-server-start.sh /opt/site/server.properties\n";
+    form("compose").replace("  b7:\n", command)
+}
+
+fn with_computed_cluster_id() -> String {
+    form("properties").replace(super::CLUSTER_ID, "$(cat /etc/id)").replace("«cluster»", "$(cat /etc/id)")
+}
+
+fn only_inventory() -> String {
+    "\n=== inventory/live\n[kafka]\nc0.example.net\nc1.example.net\nc2.example.net\nb7.example.net\n"
+        .to_owned()
+}
+
+fn with_installation() -> String {
+    with_release() + "=== install.sh\nhelm install bus acme/kafka -f live.yaml\n"
 }
 
 fn with_exported_id() -> String {

@@ -1,7 +1,5 @@
 //! The parts of a help, for outputs that have room for lists.
 
-use super::supply::Supply;
-
 /// A part of a help.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
@@ -72,19 +70,13 @@ pub enum ProgramOption {
     File,
 }
 
-/// What would close a gap.
+/// What depends on the unset variable that a finding is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Remedy {
-    /// A value for the variable that is the key of the finding.
-    Variable,
-    /// The same, but it only hides the tag of a known image.
+pub enum VariableUse {
+    /// A setting of a node or a client. The variable is the key of the finding.
+    Setting,
+    /// Only the tag of a known image.
     ImageTag,
-    /// The same, but no setting of a node or client depends on it.
-    OtherVariable,
-    /// Values for the variables in the image at which it points.
-    ImageVariables,
-    /// To do this.
-    Advice(Supply),
-    /// The same for a gap that only hides the values of certain settings.
-    ForValues(Supply),
+    /// No setting of a node or a client.
+    Other,
 }

@@ -8,6 +8,7 @@ pub mod code;
 pub(crate) mod concerned;
 pub(crate) mod deletion;
 mod fingerprints;
+pub mod gap;
 pub(crate) mod grades;
 mod help;
 mod identity;
@@ -16,7 +17,6 @@ pub mod mask;
 pub mod own_commands;
 pub mod party;
 mod secrets;
-pub mod supply;
 pub mod themes;
 pub(crate) mod trace;
 pub(crate) mod traits;
@@ -33,7 +33,7 @@ use concerned::Parties;
 pub use deletion::{Deletion, real_name};
 pub(crate) use fingerprints::Fingerprints;
 pub use grades::{Effect, RefusedBy, Safety, Severity};
-pub use help::{HelpPart, ProgramOption, Remedy, paragraphs};
+pub use help::{HelpPart, ProgramOption, VariableUse, paragraphs};
 pub(crate) use identity::{AddedStages, BaselineIdentity};
 use knowledge::kafka::version::VersionSet;
 pub(crate) use markup::Markup;
@@ -161,7 +161,9 @@ pub struct Diagnostic {
     /// The other findings that follow from the same mistake.
     pub notes: Vec<Diagnostic>,
     /// What would close the gap that the finding reports. With `None`, all of its help text says that.
-    pub remedy: Option<Remedy>,
+    pub variable_use: Option<VariableUse>,
+    /// What could not be checked, if the finding is about that.
+    pub gap: Option<gap::GapKind>,
     /// Whether the finding had a fix that cannot be written where its file came from.
     pub is_fix_withheld: bool,
     /// The command-line options that the advice mentions.
@@ -204,7 +206,8 @@ impl Diagnostic {
             fingerprint: 0,
             deletion: None,
             notes: Vec::new(),
-            remedy: None,
+            variable_use: None,
+            gap: None,
             is_fix_withheld: false,
             mentioned_options: Vec::new(),
             trail: HashSet::default(),
@@ -333,10 +336,7 @@ impl Diagnostic {
 
     /// The command-line options that are needed to follow the advice.
     pub fn needed_options(&self) -> impl Iterator<Item = ProgramOption> {
-        let needs_variables = matches!(
-            self.remedy,
-            Some(Remedy::Variable | Remedy::ImageTag | Remedy::OtherVariable | Remedy::ImageVariables)
-        );
+        let needs_variables = self.variable_use.is_some();
         self.mentioned_options.iter().copied().chain(needs_variables.then_some(ProgramOption::Env))
     }
 

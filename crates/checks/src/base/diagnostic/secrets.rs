@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::ops::Range;
 
-use super::{Diagnostic, HelpPart, Remedy, mask};
+use super::{Diagnostic, HelpPart, VariableUse, mask};
 use knowledge::kafka::catalog::{self, Scope};
 use model::Model;
 use model::mention::unmarked;
@@ -423,7 +423,7 @@ fn clean_texts(d: &mut Diagnostic, near: &Near) {
     if let Some(message) = clean(&d.message, &instead) {
         d.message = message;
         // The name of the variable may be what was hidden.
-        d.remedy.take_if(|remedy| matches!(remedy, Remedy::Variable | Remedy::ImageTag));
+        d.variable_use.take_if(|usage| matches!(usage, VariableUse::Setting | VariableUse::ImageTag));
     }
     let help = || {
         format!(

@@ -22,8 +22,8 @@ pub(crate) mod task;
 use std::borrow::Cow;
 
 use crate::base::diagnostic::concerned::Parties;
-use crate::base::diagnostic::supply::Supply;
-use crate::base::diagnostic::{Code, Deletion, Fix, Label, ProgramOption, Remedy, Severity};
+use crate::base::diagnostic::gap::GapKind;
+use crate::base::diagnostic::{Code, Deletion, Fix, Label, ProgramOption, Severity, VariableUse};
 pub(crate) use advice::Advice;
 use assessment::Assessment;
 pub(crate) use blame::Blame;
@@ -67,7 +67,9 @@ pub(crate) struct Finding {
     /// The spans of the related labels that only show where a value comes from, such as the use of a variable.
     pub(crate) trail: HashSet<Span>,
     /// What would close the gap that the finding reports.
-    pub(crate) remedy: Option<Remedy>,
+    pub(crate) variable_use: Option<VariableUse>,
+    /// What could not be checked, if the finding is about that.
+    pub(crate) gap: Option<GapKind>,
     /// The command-line options that the advice mentions.
     pub(crate) options: Vec<ProgramOption>,
     pub(crate) cluster: Option<ClusterRef>,
@@ -107,7 +109,8 @@ impl Finding {
             primary: Label { span, message: Cow::Borrowed("") },
             related: Vec::new(),
             trail: HashSet::default(),
-            remedy: None,
+            variable_use: None,
+            gap: None,
             options: Vec::new(),
             cluster: None,
             client: None,
@@ -148,9 +151,10 @@ impl Finding {
         self
     }
 
-    /// Appends advice on how to close the gap that the finding reports.
-    pub(crate) fn closed_by(self, supply: Supply) -> Finding {
-        Finding { remedy: Some(Remedy::Advice(supply)), ..self.advise(supply.text()) }
+    /// Records the kind of gap that the finding reports, and appends its action to the help text.
+    pub(crate) fn gap(self, kind: GapKind) -> Finding {
+        let action = kind.action();
+        Finding { gap: Some(kind), ..self.advise(action) }
     }
 
     /// Records that the advice mentions this command-line option.

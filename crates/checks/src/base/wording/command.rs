@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::save_state::preamble::quoted;
+use crate::base::shell_word::quoted;
 use reading::text::HOLE;
 
 /// What to put in place of each blank.

@@ -8,9 +8,10 @@
 //! `operations/basic-kafka-operations`, and the examples in `security/authorization-and-acls`.
 
 use super::command::{argument, explained};
-use super::save_state::preamble::{is_name, quoted};
+use super::save_state::preamble::is_name;
 use crate::base::english::capitalized;
 use crate::base::finding::task::{Shell, Task, ToolRun, Tools};
+use crate::base::shell_word::quoted;
 use model::Operator;
 use reading::source::path;
 

@@ -3,11 +3,11 @@
 //! A value is only printed if it is known, harmless, and the same in all starts. Otherwise the user learns where it is set.
 
 use super::command::argument;
-use super::save_state::preamble::quoted;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{Secrets, mask};
 use crate::base::english::join_all;
 use crate::base::prelude::*;
+use crate::base::shell_word::quoted;
 use model::start_environment::{StartEnvironment, StartVariable};
 use reading::source::Sources;
 use reading::text::fits;

@@ -1,91 +1,162 @@
-//! How the owner can supply a value that kraftlint does not know, and when that is not up to the owner.
-//!
-//! Advice is only given where it leads to an answer. `testcases/harness/scenarios/supply/` follows each kind.
+//! Chooses the kind of gap for a value that kraftlint does not know, and says when supplying it is not up to the owner.
 
 use super::form::Form;
-use crate::base::diagnostic::supply::{NodeFiles, Step};
 use crate::base::platform::operators::operator_chooses_image;
 use crate::base::prelude::*;
-use model::Lack;
+use model::{BitnamiRelease, Lack};
 use reading::compose::Problem;
-use reading::container::{DOES_NOT_EXIST, UNFILLED_TEMPLATE};
+use reading::gap::{Gap, GapCause};
 use reading::jinja;
 
 /// Why a setting is not known.
 pub(crate) const HAS_HOLE: &str = "due to a placeholder that kraftlint cannot resolve";
 
-/// The way that always works.
-pub(crate) const FINISHED_FILE: Supply = Supply { first: None, last_resort: Some(NodeFiles::All) };
-pub(crate) const META_FILE: Supply = Supply { first: None, last_resort: Some(NodeFiles::Meta) };
-pub(crate) const ALL_NODES: Supply = Step::AddNodes.or_copy(NodeFiles::All);
-pub(crate) const FORMAT_SCRIPT: Supply = Step::AddFormatScript.or_copy(NodeFiles::Meta);
-pub(crate) const FORMAT_SCRIPT_FOR_ID: Supply = Step::AddFormatScriptForId.or_copy(NodeFiles::Meta);
-pub(crate) const MISSING_FILE: Supply = Step::AddMissingFile.or_copy(NodeFiles::All);
-const MISSING_IMAGE: Supply =
-    or_finished_file("Add `image`. If another compose file has it, name both files with -f.");
-pub(crate) const VARIABLES: Supply = Step::SetVariables.alone();
-pub(crate) const CHART_VERSION: Supply = Step::PinChartVersion.or_copy(NodeFiles::All);
-pub(crate) const UNUSED_FILE: Supply = Step::ExcludeFile.or_copy(NodeFiles::All);
-pub(crate) const TEMPLATE: Supply = Step::FillTemplate.or_copy(NodeFiles::All);
-pub(crate) const DOCKERFILE: Supply = Step::NameDockerfile.or_copy(NodeFiles::All);
-
-/// For advice that does not always work.
-pub(crate) const fn or_finished_file(advice: &'static str) -> Supply {
-    Step::Other(advice).or_copy(NodeFiles::All)
+/// Adapts `kind` to a `place` in a pasted text, where the user can add no files.
+pub(crate) fn at(cx: &Context<'_>, place: Span, kind: GapKind) -> GapKind {
+    let needs_files = kind.needs_running_nodes()
+        || matches!(
+            kind,
+            GapKind::NoFormatCommand
+                | GapKind::IgnoredClusterId
+                | GapKind::UnfilledTemplate
+                | GapKind::UnknownChartVersion
+                | GapKind::MissingFile(_)
+                | GapKind::MissingNodes
+                | GapKind::PartialFile
+                | GapKind::SkippedFile
+        );
+    if needs_files && cx.is_picked(place.file) { GapKind::InPastedText(Box::new(kind)) } else { kind }
 }
 
-/// What to do in place of `supply` for a gap at this place, where there may be no folder to copy files to.
-pub(crate) fn at(cx: &Context<'_>, place: Span, supply: Supply) -> Supply {
-    match (supply.first, supply.last_resort) {
-        _ if !cx.is_picked(place.file) => supply,
-        (_, Some(NodeFiles::Meta)) => Step::FormatAlike.alone(),
-        (Some(Step::FillTemplate), _) => Step::FillText.alone(),
-        (None | Some(Step::AddNodes | Step::CopyWithOverrides | Step::ExcludeFile), _) => {
-            "Add the whole server.properties of each node to the text.".into()
-        }
-        _ => supply,
+/// The kind of gap for a setting with a hole.
+pub(crate) fn value(cx: &Context<'_>, node: &Node, setting: &Setting) -> GapKind {
+    if node.is_finished && node.member.is_none() {
+        let is_saved = cx.model.finished.files.contains(&setting.value.file());
+        return if is_saved { GapKind::PlaceholderInSavedFile } else { GapKind::PlaceholderAboveSavedFile };
     }
+    if let Some(variables) = only_variables(cx, node, &setting.value) {
+        return variables;
+    }
+    if let Some(release) = release_without_version(cx, node) {
+        return chart_version(cx, release);
+    }
+    let kind =
+        of_whole_node(cx, node).unwrap_or_else(|| GapKind::Placeholder(Some(setting.key().to_owned())));
+    at(cx, node.anchor, kind)
 }
 
-/// For a setting with a hole.
-pub(crate) fn value(cx: &Context<'_>, node: &Node, setting: &Setting) -> Supply {
-    if node.is_finished {
-        return "Write the value into the node's file in kraftlint-nodes.".into();
+fn release_without_version<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m BitnamiRelease> {
+    if Form::of(cx, node) != Form::BitnamiValues {
+        return None;
     }
-    if lacks_only_variables(cx, node, &setting.value) {
-        return VARIABLES;
-    }
-    if lacks_chart_version(cx, node) {
-        return CHART_VERSION;
-    }
-    at(cx, node.anchor, finished_file(cx, node))
-}
-
-fn lacks_chart_version(cx: &Context<'_>, node: &Node) -> bool {
     let file = cx.sources.origin(node.anchor).file;
     let mut releases = cx.model.bitnami_releases.iter();
-    Form::of(cx, node) == Form::BitnamiValues
-        && releases.any(|release| release.lack == Some(Lack::Version) && release.files.contains(&file))
+    releases.find(|release| release.lack == Some(Lack::Version) && release.files.contains(&file))
 }
 
-/// For a node that may have more settings than the files show.
-pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> Supply {
-    match only_unknown_image(cx, node).and_then(Text::known) {
-        None if lacks_only_image_variables(cx, node) => VARIABLES,
-        Some(_) if node.settings.get("process.roles").is_some() => {
-            Step::DescribeImage.or_copy(NodeFiles::All)
-        }
-        _ if lacks_image(cx, node) && Form::of(cx, node) == Form::Compose => MISSING_IMAGE,
-        _ if lacks_dockerfile(cx, node) => DOCKERFILE,
-        _ if missing_mount(cx, node).is_some() => MISSING_FILE,
-        _ => at(cx, node.anchor, finished_file(cx, node)),
+/// The kind of gap for a node that may have more settings than the files show.
+pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> GapKind {
+    if lacks_image(cx, node) && Form::of(cx, node) == Form::Compose {
+        return GapKind::MissingBaseFile;
+    }
+    if node.unknown_image.is_some() && node.incomplete.is_none() {
+        return image(cx, node);
+    }
+    if let Some(mount) = missing_mount(cx, node) {
+        return of_gap(&mount);
+    }
+
+    let own = match &node.incomplete {
+        // A script creates that file, or it is outside the folder.
+        Some(Gap { cause: GapCause::MissingMount(_), .. }) => GapKind::SettingsElsewhere,
+        Some(gap) => of_gap(gap),
+        None if node.is_written_by_script => GapKind::Placeholder(None),
+        None => GapKind::SettingsElsewhere,
+    };
+    at(cx, node.anchor, of_whole_node(cx, node).unwrap_or(own))
+}
+
+/// The kind of gap for a node with an unknown image.
+pub(crate) fn image(cx: &Context<'_>, node: &Node) -> GapKind {
+    let name = cx.image_of(node).filter(|name| name.known().is_none());
+    match name.and_then(|name| only_variables(cx, node, name)) {
+        Some(variables) => variables,
+        None => at(cx, node.anchor, image_of_container(cx, cx.process_of(node))),
     }
 }
 
-/// The reason and the place, if a node starts with a mounted script or property file that does not exist.
-pub(crate) fn missing_mount(cx: &Context<'_>, node: &Node) -> Option<(String, Span)> {
+/// The kind of gap for the unknown image of a `container`, which need not be a node.
+pub(crate) fn image_of_container(cx: &Context<'_>, container: Option<&Process>) -> GapKind {
+    let pulled = container.filter(|container| container.build.is_none());
+    let Some((container, name)) = pulled.and_then(|own| Some((own, own.image.as_ref()?.known()?))) else {
+        return GapKind::UnknownImage(None);
+    };
+
+    // In TOML, `images.NAME = …` conflicts with an existing table `[images]`.
+    let settings = cx.settings_in(container.name.file());
+    let has_table = !settings.images.is_empty() || !settings.dockerfiles.is_empty();
+    // A name that comes from a variable may show a secret.
+    let is_literal = container
+        .image
+        .as_ref()
+        .is_some_and(|image| cx.sources.text(image.span()).contains(without_tag(name)));
+    match &cx.model.selection.unbuilt_dockerfile {
+        Some(dockerfile)
+            if is_literal
+                && !has_table
+                && !path::is_absolute(dockerfile)
+                && !dockerfile.starts_with("../") =>
+        {
+            GapKind::ImageWithDockerfile {
+                image: without_tag(name).to_owned(),
+                dockerfile: dockerfile.clone(),
+            }
+        }
+        _ => GapKind::UnknownImage(Some(name.to_owned())),
+    }
+}
+
+/// `hub:5000/kafka` for `hub:5000/kafka:2@sha256:…`.
+fn without_tag(image: &str) -> &str {
+    let name = image.split('@').next().unwrap_or(image);
+    name.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).map_or(name, |(repository, _)| repository)
+}
+
+/// The kind for what a reader could not read.
+pub(crate) fn of_gap(gap: &Gap) -> GapKind {
+    match &gap.cause {
+        GapCause::MissingEnvFile(path) | GapCause::MissingMount(path) => missing_file(path),
+        GapCause::UnfilledTemplate | GapCause::UnknownLines | GapCause::Placeholder => {
+            GapKind::Placeholder(None)
+        }
+        GapCause::StartScript => GapKind::StartScript,
+        GapCause::FileInImage => GapKind::FileInImage,
+        GapCause::ClientOfPlaybook => GapKind::ClientOfPlaybook,
+        GapCause::CpAnsible => GapKind::AddedByCpAnsible,
+        GapCause::PartialFile => GapKind::PartialFile,
+        GapCause::UnreadEnvFile | GapCause::Elsewhere => GapKind::SettingsElsewhere,
+        GapCause::UnreadEnvFrom => GapKind::UnreadEnvFrom,
+        GapCause::OutsideFolder | GapCause::OutsideEnvFile => GapKind::OutsideFolder,
+        GapCause::TooManyStarts => GapKind::TooManyStarts,
+        GapCause::TooManyFiles | GapCause::OverLimit => GapKind::OverLimit(gap.why.clone()),
+    }
+}
+
+/// The kind for a file that does not exist. An absolute path is on a host, so the user cannot add it here.
+pub(crate) fn missing_file(file: &str) -> GapKind {
+    if path::is_absolute(file) { GapKind::SettingsElsewhere } else { GapKind::MissingFile(file.to_owned()) }
+}
+
+/// The kind for a release of Bitnami's chart without an exact version.
+pub(crate) fn chart_version(cx: &Context<'_>, release: &BitnamiRelease) -> GapKind {
+    let kind = if release.is_by_hand { GapKind::UnknownChartVersion } else { GapKind::UnpinnedChart };
+    at(cx, release.place, kind)
+}
+
+/// Returns the gap of a node that starts with a mounted script or property file that does not exist.
+pub(crate) fn missing_mount(cx: &Context<'_>, node: &Node) -> Option<Gap> {
     let process = cx.process_of(node).filter(|_| !cx.is_picked(node.anchor.file))?;
-    let of_settings = node.incomplete.as_ref().filter(|gap| gap.why.ends_with(DOES_NOT_EXIST));
+    let of_settings = node.incomplete.as_ref().filter(|gap| matches!(gap.cause, GapCause::MissingMount(_)));
     for mount in &process.mounts {
         let Some(source) = mount.beside() else { continue };
         let absent = cx.model.paths.absent.get(source);
@@ -96,10 +167,10 @@ pub(crate) fn missing_mount(cx: &Context<'_>, node: &Node) -> Option<(String, Sp
 
         let place = mount.target.span();
         if let Some(gap) = of_settings.filter(|gap| gap.span == place) {
-            return Some((gap.why.clone(), place));
+            return Some(gap.clone());
         }
         if absent.is_some() && is_start_script(process, mount.target.as_str()) {
-            return Some((format!("the container mounts {source}{DOES_NOT_EXIST}"), place));
+            return Some(Gap::missing_mount(place, source));
         }
     }
     None
@@ -125,53 +196,46 @@ pub(crate) fn has_mounted_settings(node: &Node) -> bool {
     node.process.is_some() && !node.mounted_files.is_empty() && needed.iter().all(is_from_file)
 }
 
-fn lacks_dockerfile(cx: &Context<'_>, node: &Node) -> bool {
-    let Some(process) = cx.process_of(node) else { return false };
-    let is_only_named = process.build.is_none() && process.image.as_ref().and_then(Text::known).is_some();
-    is_only_named && node.unknown_image.is_some() && !cx.is_picked(node.anchor.file)
-}
-
-pub(crate) fn lacks_only_image_variables(cx: &Context<'_>, node: &Node) -> bool {
-    only_unknown_image(cx, node)
-        .is_some_and(|image| image.known().is_none() && lacks_only_variables(cx, node, image))
-}
-
-/// With another gap, or without the variables of a known image, a name for the image is not enough.
-fn only_unknown_image<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Text> {
-    let is_only_gap = node.unknown_image.is_some() && node.incomplete.is_none() && node.built.is_none();
-    if is_only_gap { cx.process_of(node)?.image.as_ref() } else { None }
-}
-
-/// For the ports that a container publishes, which are in no property file.
-pub(crate) fn ports(cx: &Context<'_>, node: &Node) -> Supply {
+/// The kind of gap for the ports that a container publishes, which are in no property file.
+pub(crate) fn ports(cx: &Context<'_>, node: &Node) -> GapKind {
     let has_variables = Form::of(cx, node) == Form::Compose && unset_variables(cx, node).next().is_some();
-    if has_variables { VARIABLES } else { Step::CheckOnlyCopies.alone() }
+    if has_variables { GapKind::UnsetVariables(Vec::new()) } else { GapKind::UnknownPorts }
 }
 
-fn finished_file(cx: &Context<'_>, node: &Node) -> Supply {
+/// The kind that all gaps of this node have, whichever setting they hide.
+fn of_whole_node(cx: &Context<'_>, node: &Node) -> Option<GapKind> {
     if is_template(cx, node) {
-        return TEMPLATE;
+        return Some(GapKind::UnfilledTemplate);
+    }
+    if node.member.is_some() && node.owners_gap().is_some() && !has_operator_defaults(cx, node) {
+        return Some(GapKind::MadeByOperator);
     }
     let is_open = |own: &Setting| own.origin == Origin::Override && own.value.known().is_none();
-    if node.settings.iter().any(is_open) { Step::CopyWithOverrides.alone() } else { FINISHED_FILE }
+    node.settings.iter().any(is_open).then_some(GapKind::PlaceholderInOverride)
 }
 
 /// Is the node only a file that nothing here is known to fill in?
 fn is_template(cx: &Context<'_>, node: &Node) -> bool {
     let name = cx.sources.name(node.anchor.file);
-    let has_placeholders = || node.incomplete.as_ref().is_some_and(|gap| gap.why == UNFILLED_TEMPLATE);
+    let has_placeholders =
+        || node.incomplete.as_ref().is_some_and(|gap| gap.cause == GapCause::UnfilledTemplate);
     node.process.is_none()
         && node.host.is_none()
         && (jinja::is_template(name) || name.ends_with(".properties") && has_placeholders())
 }
 
-/// Is each hole a variable of Compose that has no value?
-fn lacks_only_variables(cx: &Context<'_>, node: &Node, value: &Text) -> bool {
-    holes(value).all(|hole| has_unset_variable(cx, node, hole))
+/// Returns the gap for `value` if each of its holes is a variable of Compose that has no value.
+fn only_variables(cx: &Context<'_>, node: &Node, value: &Text) -> Option<GapKind> {
+    let mut names = Vec::new();
+    for hole in holes(value) {
+        names.push(unset_variable_at(cx, node, hole)?.to_owned());
+    }
+    Some(GapKind::UnsetVariables(distinct(names)))
 }
 
-pub(crate) fn has_unset_variable(cx: &Context<'_>, node: &Node, place: Span) -> bool {
-    unset_variable_at(cx, node, place).is_some()
+/// Returns the gap for the variable of Compose that lacks a value at `place`.
+pub(crate) fn variable_at(cx: &Context<'_>, node: &Node, place: Span) -> Option<GapKind> {
+    unset_variable_at(cx, node, place).map(|name| GapKind::UnsetVariables(vec![name.to_owned()]))
 }
 
 /// Whether Compose fills in nothing there. With `${NAME:?}`, it would refuse to start instead.

@@ -2,14 +2,9 @@
 
 use crate::base::diagnostic::mask::message;
 use crate::base::prelude::*;
-use crate::base::wording::supply::{self, FINISHED_FILE, or_finished_file};
+use crate::base::wording::supply;
 use model::{Form, Unread};
-use reading::container::Gap;
-
-const RENDER_CHART: &str = "Add --render, which runs `helm template` and checks its output.";
-const WHOLE_PLAYBOOK: &str = "If the playbook, its roles or the inventory with the Kafka hosts are elsewhere, run kraftlint on a \
-     folder that contains all three.";
-const PIPE_CHART: &str = "To check it, run `helm template CHART -f VALUES | kraftlint -`.";
+use reading::gap::Gap;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for unread in &cx.model.unread {
@@ -36,14 +31,14 @@ fn is_for_ansible(cx: &WholeRun<'_>, place: Span) -> bool {
 }
 
 fn beyond_limit(gap: &Gap) -> Finding {
-    Finding::new(Code::KL903, gap.span, &gap.why).label("not checked").closed_by(FINISHED_FILE).key("limit")
+    Finding::new(Code::KL903, gap.span, &gap.why).label("not checked").gap(supply::of_gap(gap)).key("limit")
 }
 
 fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
-    let unread = |key: &str, message: &str, help: Supply| {
+    let unread = |key: &str, message: &str, kind: GapKind| {
         Finding::new(Code::KL903, *span, message)
             .label("not checked")
-            .closed_by(supply::at(cx, *span, help))
+            .gap(supply::at(cx, *span, kind))
             .key(key)
     };
     match form {
@@ -64,7 +59,7 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
         Form::Chart(values) if values.is_empty() => unread(
             "chart",
             "this Helm chart was not rendered, so the manifests that it produces were not checked",
-            RENDER_CHART.into(),
+            GapKind::UnrenderedChart,
         ),
         Form::Chart(values) => unread(
             "chart",
@@ -72,118 +67,114 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
                 "this Helm chart was not rendered, so the manifests that it produces with {} were not checked",
                 join_names(values)
             ),
-            RENDER_CHART.into(),
+            GapKind::UnrenderedChart,
         ),
         Form::Release => unread(
             "chart",
             "the Helm chart that this line installs was not rendered, so it was not checked",
-            or_finished_file(PIPE_CHART),
+            GapKind::UnrenderedRelease,
         ),
         Form::Values => unread(
             "values",
             "this looks like a Helm values file for Kafka, but it was not checked, because kraftlint cannot \
              tell which chart it belongs to",
-            or_finished_file(PIPE_CHART),
+            GapKind::ValuesWithoutChart,
         ),
         Form::Overlay => unread(
             "overlay",
             "this Kustomize overlay was not rendered, so it was not checked",
-            "Add --render, which runs `kustomize build` and checks its output.".into(),
+            GapKind::UnrenderedOverlay,
         ),
         Form::NotRendered { what: "condition", .. } => unread(
             "chart",
             "the Kafka resources in this template were not rendered, because their condition queries the \
              Kubernetes cluster",
-            FINISHED_FILE,
+            GapKind::SettingsElsewhere,
         ),
         Form::NotRendered { what: "installation", .. } => unread(
             "chart",
             "this Helm release was not rendered, because some of its values are not known",
-            or_finished_file(PIPE_CHART),
+            GapKind::UnrenderedRelease,
         ),
         Form::NotRendered { what: "play", reason, .. } => unread(
             "inventory",
             &format!("kraftlint had to guess the hosts of this play, because {reason}"),
-            "Put an inventory next to the playbook, and use one of its groups in `hosts`.".into(),
+            GapKind::GuessedHosts,
         ),
         Form::NotRendered { what: "Jinja template", reason, .. } => {
-            unread("template", &format!("this template could not be rendered: {reason}"), FINISHED_FILE)
+            let message = format!("this template could not be rendered: {reason}");
+            unread("template", &message, GapKind::UnrenderedTemplate(message.clone()))
         }
         Form::NotRendered { what, reason, inputs } => {
             let key = if *what == "overlay" { "overlay" } else { "chart" };
             let reason = message::of_tool(reason, cx.sources, inputs);
-            unread(
-                key,
-                &format!("this {what} was not rendered: {reason}"),
-                or_finished_file("Fix this problem if you can."),
-            )
+            let message = format!("this {what} was not rendered: {reason}");
+            unread(key, &message, GapKind::RenderFailed(message.clone()))
         }
         Form::Resource(kind) if kind == "KafkaNodePool" => unread(
             "kind",
             "this KafkaNodePool was not checked, because kraftlint could not match it to a Kafka resource",
-            "Check it together with its Kafka resource, whose name must be in a strimzi.io/cluster label in the pool's manifest.".into(),
+            GapKind::LoneNodePool,
         ),
         Form::Resource(kind) if matches!(kind.as_str(), "ScaledObject" | "ScaledJob") => unread(
             "kind",
             "kraftlint cannot tell which namespace KEDA connects from, and this broker advertises a short name that only \
              resolves in its own namespace",
-            "Make sure that KEDA's operator runs there, or advertise the full name of the Service.".into(),
+            GapKind::UnknownNamespace,
         ),
         Form::Resource(kind) => unread(
             "kind",
             &format!(
                 "this {kind} was not checked, because kraftlint cannot tell which nodes its operator creates"
             ),
-            FINISHED_FILE,
+            GapKind::MadeByOperator,
         ),
         Form::Pod => unread(
             "image",
             "this looks like a Kafka node, but it was not checked: kraftlint does not know how this \
              container image configures Kafka",
-            FINISHED_FILE,
+            GapKind::UnknownImage(None),
         ),
         Form::ManyPods(most) => {
             let checked = "The settings that all pods share were checked.";
             let message = format!(
                 "this StatefulSet has more than {most} pods, so their ids and addresses were not checked"
             );
-            unread("replicas", &message, FINISHED_FILE).help(checked).closed_by(FINISHED_FILE)
+            let kind = GapKind::OverLimit(message.clone());
+            unread("replicas", &message, kind.clone()).help(checked).gap(kind)
         }
         Form::Inventory => unread(
             "inventory",
             "the hosts of this Ansible inventory were not checked: kraftlint could not determine their \
              Kafka settings from these files",
-            or_finished_file(WHOLE_PLAYBOOK),
+            GapKind::UnfollowedPlaybook,
         ),
         Form::EnvFile => unread(
             "env_file",
             "this env file has values for a Kafka node, but was not read",
-            or_finished_file(
-                "If it belongs to a compose file, add a [[project]] with `files` and `env_files` to \
-                 kraftlint.toml. Add one [[project]] for each host or environment.",
-            ),
+            GapKind::UnreadEnvFile,
         ),
         Form::Template => unread(
             "template",
             "the Kafka server settings in this template were not checked, because kraftlint could not fill \
              in its placeholders",
-            supply::TEMPLATE,
+            GapKind::UnfilledTemplate,
         ),
         Form::Settings => unread(
             "settings",
             "this file seems to contain Kafka settings, but it was not checked, because kraftlint cannot tell \
              which nodes get them",
-            if is_for_ansible(cx, *span) { or_finished_file(WHOLE_PLAYBOOK) } else { supply::UNUSED_FILE },
+            if is_for_ansible(cx, *span) { GapKind::UnfollowedPlaybook } else { GapKind::SkippedFile },
         ),
         Form::ManySources(most) => unread(
             "sources",
             &format!("this source file and those after it were not read: kraftlint searches at most {most}"),
-            "Use --exclude to skip folders without Kafka clients.".into(),
+            GapKind::SkippedSourceFile,
         ),
         Form::LargeSource(most) => unread(
             "sources",
             &format!("this source file was not read: it is larger than {} KiB", most / 1024),
-            "Move its Kafka settings into a smaller file. If it is generated, skip it with --exclude.".into(),
+            GapKind::SkippedSourceFile,
         ),
     }
 }

@@ -15,11 +15,10 @@ const FOR_PLACEHOLDERS: &str = "Fill in the names, or exclude the file if it is 
 pub(super) fn unfilled_names(cx: &WholeRun<'_>, problems: &[Problem]) -> Option<Finding> {
     let names = problems.iter().filter_map(|problem| rejected_name(cx, problem));
     // The name of a service says more than a reference to it.
-    let (first, invalid, sign) =
-        names.clone().min_by_key(|(span, message, _)| (!message.ends_with("service name"), *span))?;
+    let RejectedName { place: first, mut message, sign, .. } =
+        names.clone().min_by_key(|name| (!name.is_of_service, name.place))?;
 
-    let mut message = invalid;
-    let mut places = Vec::from_iter(names.map(|(span, ..)| span));
+    let mut places = Vec::from_iter(names.map(|name| name.place));
     for problem in problems {
         let Problem::Undeclared { span, message: missing, .. } = problem else { continue };
         if *span == first {
@@ -43,13 +42,23 @@ pub(super) fn unfilled_names(cx: &WholeRun<'_>, problems: &[Problem]) -> Option<
     Some(finding)
 }
 
-/// The place, the message and the sign, if the problem is about such a name. A message about a value has its variables replaced.
-fn rejected_name<'p>(cx: &WholeRun<'_>, problem: &'p Problem) -> Option<(Span, &'p str, char)> {
-    let Problem::Invalid { span, message, .. } = problem else { return None };
+struct RejectedName<'p> {
+    place: Span,
+    message: &'p str,
+    /// The first of [`SIGNS`] in it.
+    sign: char,
+    is_of_service: bool,
+}
+
+/// Returns the name if the problem is about one. A message about a value has its variables replaced.
+fn rejected_name<'p>(cx: &WholeRun<'_>, problem: &'p Problem) -> Option<RejectedName<'p>> {
+    let Problem::Invalid { span, message, service } = problem else { return None };
     let written = cx.sources.text(*span);
     let name = written.trim_matches(['"', '\'']);
     let sign = name.chars().find(|c| SIGNS.contains(c))?;
-    (is_key(cx, *span) && message.contains(&format!("`{name}`"))).then_some((*span, message, sign))
+    let rejected =
+        RejectedName { place: *span, message, sign, is_of_service: service.as_deref() == Some(name) };
+    (is_key(cx, *span) && message.contains(&format!("`{name}`"))).then_some(rejected)
 }
 
 fn is_key(cx: &WholeRun<'_>, place: Span) -> bool {

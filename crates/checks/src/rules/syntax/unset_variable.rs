@@ -27,7 +27,7 @@ pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&st
         let missing_id = MissingClusterId::find(cx, at, &plain, name);
         if let Some(own) = of_container(deployment, &plain, name) {
             // The variable is not Compose's, so a value does not help.
-            finding.remedy = None;
+            finding.variable_use = None;
             finding = finding.severity(Severity::Warning).related(own, "set only inside the container").help(format!(
                 "Compose replaces ${name} before the container starts, from the shell or .env. Write $${name}, so that the shell in the \
                  container does it."
@@ -246,7 +246,7 @@ fn unset_variable(spans: &[Span], name: &str) -> Option<Finding> {
         .severity(Severity::Info)
         .key(name);
     let mut finding = with_places(finding, *first, rest);
-    finding.remedy = Some(Remedy::Variable);
+    finding.variable_use = Some(VariableUse::Setting);
     Some(finding)
 }
 

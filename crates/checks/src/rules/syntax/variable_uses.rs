@@ -7,7 +7,7 @@ use reading::compose::Problem;
 /// A variable of an application with one of these in its name is for its Kafka client.
 const OF_CLIENT: [&str; 5] = ["KAFKA", "BOOTSTRAP", "BROKER", "PRODUCER", "CONSUMER"];
 
-/// Gives each of `findings` that asks for a variable of this project the remedy that fits its uses.
+/// Gives each of `findings` that asks for a variable of this project the usage that fits its uses.
 pub(super) fn narrow(cx: &WholeRun<'_>, at: DeploymentRef, deployment: &Deployment, findings: &mut Sink) {
     if findings.is_empty() {
         return;
@@ -16,19 +16,19 @@ pub(super) fn narrow(cx: &WholeRun<'_>, at: DeploymentRef, deployment: &Deployme
     let nodes = cx.model.nodes_of(at).filter_map(|node| cx.process_of(node));
     let nodes = HashSet::from_iter(nodes.map(|process| process.name.as_str()));
 
-    let mut remedies = HashMap::default();
+    let mut uses = HashMap::default();
     for problem in &deployment.problems {
         let Problem::Unset { span, name, service, .. } = problem else { continue };
         let line = cx.sources.line(*span);
-        if let Some(remedy) = in_tags.get(&line).filter(|_| !in_settings.contains(&line)) {
-            remedies.entry(name.as_str()).or_insert(*remedy);
+        if let Some(usage) = in_tags.get(&line).filter(|_| !in_settings.contains(&line)) {
+            uses.entry(name.as_str()).or_insert(*usage);
         } else if in_settings.contains(&line) || service.as_deref().is_none_or(|name| nodes.contains(name)) {
-            remedies.insert(name.as_str(), Remedy::Variable);
+            uses.insert(name.as_str(), VariableUse::Setting);
         }
     }
-    for finding in findings.iter_mut().filter(|finding| finding.remedy == Some(Remedy::Variable)) {
-        let remedy = finding.keys.first().and_then(|name| remedies.get(name.as_str()));
-        finding.remedy = Some(remedy.copied().unwrap_or(Remedy::OtherVariable));
+    for finding in findings.iter_mut().filter(|finding| finding.variable_use == Some(VariableUse::Setting)) {
+        let usage = finding.keys.first().and_then(|name| uses.get(name.as_str()));
+        finding.variable_use = Some(usage.copied().unwrap_or(VariableUse::Other));
     }
 }
 
@@ -60,19 +60,19 @@ fn lines_of_settings(
 }
 
 /// The lines that leave a hole in the tag of a known image. It hides nothing if the user names the release.
-fn lines_of_tags(cx: &WholeRun<'_>, at: DeploymentRef) -> HashMap<(FileId, usize), Remedy> {
+fn lines_of_tags(cx: &WholeRun<'_>, at: DeploymentRef) -> HashMap<(FileId, usize), VariableUse> {
     let mut lines = HashMap::default();
     for node in cx.model.nodes_of(at).filter(|node| node.is_complete()) {
         let Some(image) = cx.process_of(node).and_then(|process| process.image.as_ref()) else { continue };
         if image.as_str().rsplit_once(':').is_none_or(|(name, _)| name.contains(HOLE)) {
             continue;
         }
-        let remedy = if cx.settings_of(node).kafka_version.is_some() {
-            Remedy::OtherVariable
+        let usage = if cx.settings_of(node).kafka_version.is_some() {
+            VariableUse::Other
         } else {
-            Remedy::ImageTag
+            VariableUse::ImageTag
         };
-        lines.extend(holes(image).map(|hole| (cx.sources.line(hole), remedy)));
+        lines.extend(holes(image).map(|hole| (cx.sources.line(hole), usage)));
     }
     lines
 }

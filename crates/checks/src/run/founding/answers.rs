@@ -138,7 +138,7 @@ impl Judge<'_> {
             let mut judgement =
                 self.unparsed.gap(self.cx, cluster).and(self.without_suspicion(at, check)).and(judgement);
             if let Err(missing) = &mut judgement {
-                missing.supply = supply::at(self.cx, missing.place, missing.supply);
+                missing.kind = supply::at(self.cx, missing.place, missing.kind.clone());
             }
             let saved_file = self.shown.needed_file(self.cx, cluster, check);
             if let Some(place) = saved_file {
@@ -195,9 +195,9 @@ impl Judge<'_> {
             Ok(Outcome::Holds(compared)) => plain(Status::Holds, compared),
             Ok(Outcome::Broken) => plain(Status::Unknown, ANOTHER_FAULT.to_owned()),
             Ok(Outcome::DoesNotApply(why)) => plain(Status::NotApplicable, why),
-            Err(Missing { what, place, supply, .. }) => Answer {
-                help: Some(supply.text()),
-                supply: Some(supply),
+            Err(Missing { what, place, kind, .. }) => Answer {
+                help: Some(kind.action()),
+                gap: Some(kind),
                 span: Some(self.cx.sources.origin(place)),
                 ..plain(Status::Unknown, what)
             },
@@ -206,5 +206,5 @@ impl Judge<'_> {
 }
 
 fn gap(missing: &Missing) -> Finding {
-    skipped(missing.place, missing.what.clone(), missing.supply).label("not known")
+    skipped(missing.place, missing.what.clone(), missing.kind.clone()).label("not known")
 }

@@ -3,7 +3,7 @@
 //! A check compares what was read, and declares what it relies on. If a doubt
 //! touches that, the answer is "not known".
 
-use crate::base::outcome::{Members, Missing, OPEN_PORT, Reliance, Subject};
+use crate::base::outcome::{Members, Missing, Reliance, Subject};
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::platform::reserved_keys;
 use crate::base::prelude::*;
@@ -14,10 +14,6 @@ use model::doubts::{About, Cause, Doubt, Target};
 
 const META: &str = "meta.properties";
 const CLUSTER_ID: &str = "cluster.id";
-
-const CHECK_RESULT: &str =
-    "Make sure that the nodes' settings are still consistent after that command has run.";
-const RENDER: &str = "Add --render to check the overlay.";
 
 struct Guard<'m> {
     cx: &'m Subject<'m>,
@@ -101,8 +97,8 @@ impl Guard<'_> {
 fn doubts(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
     let own = guard.cx.model.doubts.about(Target::Node(node.at));
     guard.cx.model.doubts_of(node).chain(own).find_map(|doubt| {
-        let (what, help) = explain(doubt, &guard.touched(node, doubt)?);
-        Some(Missing::to_supply(what, doubt.place?, help))
+        let (what, kind) = explain(doubt, &guard.touched(node, doubt)?);
+        Some(Missing::to_supply(what, doubt.place?, kind))
     })
 }
 
@@ -114,41 +110,48 @@ fn may_format(cx: &Subject<'_>, node: &Node, file: FileId) -> bool {
     node.process.is_none() && !has_own && !is_compared && !cx.is_single_node()
 }
 
-/// The reason, and what helps.
-fn explain(doubt: &Doubt, thing: &str) -> (String, Supply) {
+/// Says how the doubt touches `thing`, and which kind of gap that is.
+fn explain(doubt: &Doubt, thing: &str) -> (String, GapKind) {
     let differs = format!("{thing} may differ from the files");
     let is_about = |aspect| doubt.about == About::Aspect(aspect);
     match doubt.cause {
-        Cause::Command | Cause::Code if is_about(Aspect::Ports) => (differs, OPEN_PORT.into()),
-        Cause::Command | Cause::Edit => (format!("a command may change {thing}"), CHECK_RESULT.into()),
-        Cause::Code => (differs, supply::META_FILE),
-        Cause::Assumption(_) => (format!("{thing} may be replaced"), supply::FINISHED_FILE),
-        Cause::OtherTool => (format!("another tool may change {thing}"), supply::FINISHED_FILE),
-        Cause::Variable => (
-            format!("another value of this variable changes {thing}"),
-            "To check that value, pass it with --env, or move it into .env.".into(),
-        ),
+        Cause::Command | Cause::Code if is_about(Aspect::Ports) => (differs, GapKind::PossibleBarrier),
+        Cause::Command | Cause::Edit => {
+            let kind = if is_about(Aspect::Count) { GapKind::UnknownReplicas } else { GapKind::StartScript };
+            (format!("a command may change {thing}"), kind)
+        }
+        Cause::Code => (differs, GapKind::ClusterIdElsewhere),
+        Cause::Assumption(_) => (format!("{thing} may be replaced"), GapKind::SettingsElsewhere),
+        Cause::OtherTool => (format!("another tool may change {thing}"), GapKind::SettingsElsewhere),
+        Cause::Variable => {
+            (format!("another value of this variable changes {thing}"), GapKind::VariableOfScript)
+        }
         Cause::Unread => {
-            (format!("a file that was not read may add nodes, or change {thing}"), supply::FINISHED_FILE)
+            (format!("a file that was not read may add nodes, or change {thing}"), GapKind::SettingsElsewhere)
         }
-        Cause::Overlay if is_about(Aspect::Names) => {
-            (format!("an overlay may rename resources, so that they no longer reach {thing}"), RENDER.into())
-        }
-        Cause::Overlay => (format!("a Kustomize overlay may change {thing}"), RENDER.into()),
-        Cause::EachMachine => (format!("{thing} depends on the number of machines"), supply::FINISHED_FILE),
-        Cause::Computed => {
-            (format!("{thing} is only known at run time, so it could not be compared"), supply::META_FILE)
-        }
-        Cause::OtherSites => (
-            format!("{thing} was not compared with the nodes at the other sites"),
-            "Make sure that the id offsets, voters and cluster ids of all sites are consistent.".into(),
+        Cause::Overlay if is_about(Aspect::Names) => (
+            format!("an overlay may rename resources, so that they no longer reach {thing}"),
+            GapKind::UnrenderedOverlay,
         ),
-        Cause::Firewall => {
-            (format!("a firewall rule that kraftlint cannot read may block {thing}"), OPEN_PORT.into())
+        Cause::Overlay => (format!("a Kustomize overlay may change {thing}"), GapKind::UnrenderedOverlay),
+        Cause::EachMachine => {
+            (format!("{thing} depends on the number of machines"), GapKind::SettingsElsewhere)
         }
-        Cause::Policy => {
-            (format!("a network policy that kraftlint cannot read may block {thing}"), OPEN_PORT.into())
+        Cause::Computed => (
+            format!("{thing} is only known at run time, so it could not be compared"),
+            GapKind::ClusterIdElsewhere,
+        ),
+        Cause::OtherSites => {
+            (format!("{thing} was not compared with the nodes at the other sites"), GapKind::OtherSites)
         }
+        Cause::Firewall => (
+            format!("a firewall rule that kraftlint cannot read may block {thing}"),
+            GapKind::PossibleBarrier,
+        ),
+        Cause::Policy => (
+            format!("a network policy that kraftlint cannot read may block {thing}"),
+            GapKind::PossibleBarrier,
+        ),
     }
 }
 
@@ -161,13 +164,17 @@ fn values(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
     guard.reliance.keys.iter().filter(|key| guard.may_change(node, key)).find_map(|key| {
         let place = node.settings.get(key)?.value.span();
         let doubt = doubts.at(place).find(|doubt| doubt.may_replace_text() && doubt.is_for(node))?;
-        let (what, help) = explain(doubt, &format!("{key} of {node}"));
-        Some(Missing::to_supply(what, place, help))
+        let (what, kind) = explain(doubt, &format!("{key} of {node}"));
+        Some(Missing::to_supply(what, place, kind))
     })
 }
 
 /// Containers and policies that were read, but of which no rule can tell whether they close the port.
 fn barriers(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
     let (barrier, place) = barriers::around(guard.cx, node, guard.port?)?;
-    Some(Missing::to_supply(format!("{barrier} may block the controller port of {node}"), place, OPEN_PORT))
+    Some(Missing::to_supply(
+        format!("{barrier} may block the controller port of {node}"),
+        place,
+        GapKind::PossibleBarrier,
+    ))
 }

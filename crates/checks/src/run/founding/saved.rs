@@ -4,9 +4,6 @@ use crate::base::outcome::{Judgement, Missing, Outcome};
 use crate::base::prelude::*;
 use crate::base::report::FoundingCheck;
 
-const UPDATE: &str =
-    "Make the same change in the saved files. If it changes no node, say so in a comment in one of them.";
-
 /// The checks that pass without saved files, by the name of each node.
 #[derive(Default)]
 pub(crate) struct ShownBySource(pub(crate) HashMap<String, Vec<FoundingCheck>>);
@@ -49,7 +46,7 @@ pub(super) fn qualify(cx: &Context<'_>, check: FoundingCheck, outcome: Outcome, 
         // `--strict` never asks for the cluster id.
         let missing =
             if check == FoundingCheck::ClusterId { Missing::beyond_files } else { Missing::to_supply };
-        return Err(missing(what, place, UPDATE));
+        return Err(missing(what, place, GapKind::OutdatedSavedFiles(source.clone())));
     }
 
     let qualified = |reason| format!("{reason}, according to the saved files");

@@ -148,28 +148,22 @@ impl<'m> Fault<'m> {
         rivals.iter().filter(|node| may_vote(node) && !refused.contains(&node.at)).count() > 1
     }
 
-    /// Does it make the cluster unusable even without the nodes that stay `out`?
-    pub(super) fn spoils_rest(&self, out: &[&Node]) -> bool {
-        if !matches!(self.impact, Impact::Unusable(_)) {
-            return false;
-        }
-        let is_between_brokers =
-            matches!(self.finding.damage(), Damage::Like(Harm::NoReplication | Harm::UnreachableBroker));
-        let needed = self.finding.nodes.len().min(if is_between_brokers { 2 } else { 1 });
-        let left = self.finding.nodes.iter().filter(|at| out.iter().all(|node| node.at != **at));
-        left.take(needed).count() == needed
-    }
-
     /// The reason in a verdict. The finding's own message may hold a secret.
     pub(super) fn describe(&self, roster: &Roster<'_>) -> String {
         let image = self.finding.nodes.iter().find_map(|at| roster.cx.image_of(roster.get(*at)?)?.known());
-        let what = match (&self.impact, image, &self.finding.impact.summary) {
-            (Impact::Unusable(what), ..) => (*what).to_owned(),
-            (Impact::NoImage, Some(image), _) => format!("the image {image} cannot be pulled"),
-            (.., Some(summary)) => summary.clone(),
-            _ => format!("it has {}", self.rule().meta().fault),
+        let what = match (&self.impact, image) {
+            (Impact::NoImage, Some(image)) => format!("the image {image} cannot be pulled"),
+            _ => self.summary().unwrap_or_else(|| format!("it has {}", self.rule().meta().fault)),
         };
         format!("{what} ({})", self.rule().id())
+    }
+
+    /// What it does, if its rule says so in a few words.
+    pub(super) fn summary(&self) -> Option<String> {
+        match &self.impact {
+            Impact::Unusable(what) => Some((*what).to_owned()),
+            _ => self.finding.impact.summary.clone(),
+        }
     }
 }
 

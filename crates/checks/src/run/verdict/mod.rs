@@ -80,6 +80,8 @@ pub(crate) fn add<'f>(
         reported.forecast = Some(forecast);
 
         reported.is_named = roster.is_named();
+        reported.has_named_nodes =
+            roster.nodes.iter().all(|node| node.process.is_some() || node.host.is_some());
         reported.stage = roster.stage();
         reported.inventory = roster.inventory();
         reported.is_test_data = roster.nodes.iter().all(|node| cx.is_test_data(node.anchor));
@@ -97,11 +99,13 @@ fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Fo
         || (if roster.is_for_zookeeper() { Fate::ZooKeeper } else { Fate::Forms }, None),
         |(fate, reason)| (fate, Some(reason)),
     );
+    let cause = cause(fate, faults);
     let is_good_news = matches!(fate, Fate::Forms | Fate::NeedsImage);
     Forecast {
         fate,
         reason,
-        cause: cause(fate, faults),
+        cause: cause.map(Fault::rule),
+        cause_summary: cause.and_then(Fault::summary),
         errors: quotes::of_errors(faults.iter().map(|fault| fault.finding)),
         unnamed_faults: unnamed_faults(roster, faults),
         unchecked: if is_good_news { unseen::needs(roster) } else { Vec::new() },
@@ -147,8 +151,8 @@ fn condition_of_failure(fate: Fate, faults: &[Fault<'_>]) -> Vec<&'static str> {
     }
 }
 
-/// The rule of the finding that decided the cluster's fate.
-fn cause(fate: Fate, faults: &[Fault<'_>]) -> Option<Code> {
+/// The finding that decided the cluster's fate.
+fn cause<'f, 'm>(fate: Fate, faults: &'f [Fault<'m>]) -> Option<&'f Fault<'m>> {
     let has_decided = |fault: &&Fault<'_>| match fate {
         Fate::Forms | Fate::NeedsImage | Fate::ZooKeeper | Fate::Unknown => false,
         Fate::Unusable | Fate::UnusableIfItForms | Fate::MayBeUnusable => {
@@ -156,7 +160,7 @@ fn cause(fate: Fate, faults: &[Fault<'_>]) -> Option<Code> {
         }
         _ => fault.is_about_joining(),
     };
-    faults.iter().find(has_decided).map(Fault::rule)
+    faults.iter().find(has_decided)
 }
 
 /// The rules and locations of the findings that affect the cluster, but name neither a node nor a cluster.
@@ -251,17 +255,8 @@ fn whoever_leads(
     if may_crash && !are_refused {
         why += &format!(", and {crash}");
     }
-    // A hint is not printed, so the verdict would refer to a finding that the reader cannot see.
-    if out.len() < roster.nodes.len()
-        && let Some(in_use) = faults.iter().find(|fault| fault.spoils_rest(out) && fault.finding.is_serious())
-    {
-        let lead = if in_use.is_certain { "in addition," } else { "there is also a risk that" };
-        why += &format!("; {lead} {}", in_use.describe(roster));
-    }
     Some(match worst.ending {
-        Ending::Fails(_) => {
-            (Fate::PartlyAtBest, Reason::Outcome(format!("{why}; worse, {}", worst.describe())))
-        }
+        Ending::Fails(_) => (Fate::PartlyAtBest, Reason::Outcome(worst.describe())),
         _ if out.len() < roster.nodes.len() && twin_may_lead => (Fate::PartlyAtBest, Reason::Outcome(why)),
         _ if out.len() < roster.nodes.len() => (Fate::Partly, Reason::Outcome(why)),
         _ if are_refused => (Fate::NodesDoNotStart, Reason::Brief(why)),

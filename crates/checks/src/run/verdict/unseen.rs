@@ -25,29 +25,24 @@ const KEYS: [&str; 4] = [
 /// Whether a message can be written and read depends on these.
 const FACTORS: [&str; 2] = ["offsets.topic.replication.factor", "default.replication.factor"];
 
-const SCALE_UP: &str = "Set replicas to the number that you actually run.";
-const ADD_BROKERS: &str = "Check the files of the controllers and the brokers in one run.";
-const CHECK_ADDRESS: &str =
-    "Make sure that all nodes can reach this controller at the address that they are configured with.";
-
 /// Why a step cannot be worked out.
 pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
     let (cx, first) = (roster.cx, *roster.nodes.first()?);
-    let gap = |what, place, help| Reason::Gap {
+    let gap = |what, place, kind| Reason::Gap {
         what,
         place: cx.sources.origin(place),
-        supply: supply::at(cx, place, help),
+        kind: supply::at(cx, place, kind),
     };
     // An answer that is not known says more exactly what is missing.
     let mut of_quorum = answers.iter().filter(|one| one.status == Status::Unknown && !one.waits_for_fix);
     let is_answered =
         of_quorum.any(|one| !matches!(one.check, FoundingCheck::ClusterId | FoundingCheck::MessageSizes));
     let shared_gap =
-        |what, place, help| Some(if is_answered { Reason::Brief(what) } else { gap(what, place, help) });
+        |what, place, kind| Some(if is_answered { Reason::Brief(what) } else { gap(what, place, kind) });
 
     if let Some(node) = needed_without_replicas(roster) {
         let what = format!("{node} has 0 replicas, so no pod or container runs for it");
-        return Some(gap(what, node.anchor, SCALE_UP.into()));
+        return Some(gap(what, node.anchor, GapKind::ZeroReplicas));
     }
 
     let lacks_mode = roster.uses_zookeeper();
@@ -59,21 +54,21 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
             0..=3 => join_names(&names),
             many => format!("{many} nodes"),
         };
-        let (why, place, help) = first_hidden(cx, node);
-        return shared_gap(format!("some settings are not known for {whose}: {why}"), place, help);
+        let (why, place, kind) = first_hidden(cx, node);
+        return shared_gap(format!("some settings are not known for {whose}: {why}"), place, kind);
     }
     if !roster.cluster.complete && !roster.cluster.declared {
         return shared_gap(
             "some controllers are not in these files".to_owned(),
             first.anchor,
-            supply::ALL_NODES,
+            GapKind::MissingNodes,
         );
     }
     if !roster.nodes.iter().any(|node| may_be_broker(node)) {
         return Some(gap(
             "these files have controllers, but no broker".to_owned(),
             first.anchor,
-            ADD_BROKERS.into(),
+            GapKind::MissingNodes,
         ));
     }
 
@@ -86,7 +81,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
         let to = wire.to.and_then(|at| roster.get(at));
         let name = to.map_or("each controller".to_owned(), Node::to_string);
         let what = format!("the files do not show how the nodes reach the controller listener of {name}");
-        return shared_gap(what, to.unwrap_or(first).anchor, CHECK_ADDRESS.into());
+        return shared_gap(what, to.unwrap_or(first).anchor, GapKind::UnknownRoute);
     }
 
     let needed = [FoundingCheck::NodeIds, FoundingCheck::Voters, FoundingCheck::ControllerListener];
@@ -96,8 +91,8 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
         .map(|answer| Reason::Brief(answer.marked_reason.clone()))
 }
 
-/// The first gap of a node with hidden settings: its cause, its place, and how to close it.
-fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, Supply) {
+/// The first gap of a node with hidden settings: its reason, its place and its kind.
+fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, GapKind) {
     for setting in KEYS.iter().chain(&["node.id", "process.roles"]).filter_map(|key| node.settings.get(key)) {
         if let Some(hole) = supply::holes(&setting.value).next() {
             return (
@@ -107,8 +102,8 @@ fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, Supply) {
             );
         }
     }
-    if let Some((why, place)) = supply::missing_mount(cx, node) {
-        return (why, place, supply::MISSING_FILE);
+    if let Some(mount) = supply::missing_mount(cx, node) {
+        return (mount.why.clone(), mount.span, supply::of_gap(&mount));
     }
     let gap = node.incomplete.as_ref().map(|gap| gap.span).or(node.unknown_image);
     (

@@ -13,7 +13,8 @@ use super::scripts::is_jar_or_store;
 use crate::script::{self, Edit, Script, Shell};
 use grammar::{Document, Instruction, escape_sign, instructions, list};
 use reading::compose::Build;
-use reading::container::{Gap, Mount, MountKind, MountSource, Words};
+use reading::container::{Mount, MountKind, MountSource, Words};
+use reading::gap::{Gap, GapCause};
 use reading::hash::HashMap;
 use reading::source::{FileId, Span, path};
 use reading::text::{Slice, Text};
@@ -136,7 +137,7 @@ impl Built {
 
     /// What was not read because of a limit.
     pub fn gap(&self) -> Option<Gap> {
-        self.too_long.map(|span| Gap { span, why: variables::TOO_LONG.to_owned() })
+        self.too_long.map(|span| Gap::new(span, GapCause::OverLimit, variables::TOO_LONG))
     }
 
     /// Does it leave the users, folders and programs of its base as they are? It may set variables, and copy

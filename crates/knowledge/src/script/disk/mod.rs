@@ -13,7 +13,7 @@ use super::sed::{PER_PATTERN, Sed, is_in_no_file, plain_regex};
 use super::{Command, Input, before_pipe, print, programs};
 use reading::budget::{Limit, beyond};
 use reading::by_name;
-use reading::container::Gap;
+use reading::gap::Gap;
 use reading::hash::HashMap;
 use reading::source::{Span, path};
 use reading::text::{HOLE, Holes as _, Slice, Text};

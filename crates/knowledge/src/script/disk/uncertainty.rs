@@ -2,7 +2,7 @@
 
 use crate::script::lines::{changed_by, is_setting, key_of};
 use crate::script::paths::{fits, is_vague, may_be_same, may_become};
-use reading::container::Gap;
+use reading::gap::{Gap, GapCause};
 use reading::hash::HashMap;
 use reading::source::{Span, path};
 use reading::text::{HOLE, Holes as _, Text};
@@ -91,7 +91,7 @@ impl Uncertainty {
 
     /// Notes a line whose key is not wholly known. It may override the keys of `earlier` lines.
     pub fn add_open_line<'k>(&mut self, key: &Text, earlier: impl Iterator<Item = &'k str>) {
-        let gap = Gap { span: key.span(), why: "this line may expand to other settings".to_owned() };
+        let gap = Gap::new(key.span(), GapCause::Placeholder, "this line may expand to other settings");
         let overridden = earlier.filter(|other| fits(key.as_str(), other)).map(str::to_owned);
         self.add(&Change::Lines(overridden.collect()), &gap, "", &mut 0);
     }

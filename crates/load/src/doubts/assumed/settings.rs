@@ -5,7 +5,6 @@ use crate::shared::search::Search;
 use knowledge::kafka::catalog::{self, Scope};
 use model::doubts::{About, Doubt, Doubts, Program, Target};
 use model::{Cluster, Clusters};
-use reading::container::Gap;
 
 /// An image with this prefix passes all such variables on to Kafka.
 const ONLY_FOR_SETTINGS: &str = "KAFKA_CFG_";

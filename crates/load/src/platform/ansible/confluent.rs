@@ -88,7 +88,11 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
     let template =
         [TEMPLATE, if run.repository.reader.options.is_compared { LOGINS } else { "" }, CUSTOM].concat();
     let more = inventory.group(CONTROLLERS).map(|group| {
-        gap(group.name.place(), "cp-ansible adds more, such as those for TLS and authentication")
+        Gap::new(
+            group.name.place(),
+            GapCause::CpAnsible,
+            "cp-ansible adds more, such as those for TLS and authentication",
+        )
     });
     for kind in ["controller", "broker"] {
         let Some(group) = inventory.group(&format!("kafka_{kind}")) else { continue };
@@ -130,7 +134,7 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
             let text = rendered::as_file(reader, &text);
             let (mut node, _) = nodes::node(reader, host, has_both.then_some(kind), &text);
             node.template = Some("the nodes".to_owned());
-            if node.incomplete.as_ref().is_none_or(|own| own.why != nodes::UNKNOWN_LINES) {
+            if node.incomplete.as_ref().is_none_or(|own| own.cause != GapCause::UnknownLines) {
                 (node.incomplete, node.never_added) = (more.clone(), &NEVER_ADDED);
             }
             if kind == "controller" {

@@ -52,7 +52,9 @@ pub(super) fn read(run: &Run<'_, '_, '_>, hosts: &[Arc<Host>], broker: &Node) ->
             let is_known = matches!(custom, Value::Map(_));
             clients.push(Client {
                 anchor: place,
-                incomplete: (!is_known).then(|| gap(place, "its settings are only known when Ansible runs")),
+                incomplete: (!is_known).then(|| {
+                    Gap::new(place, GapCause::Placeholder, "its settings are only known when Ansible runs")
+                }),
                 ..standalone::program(place.file, name, folder, inside)
             });
         }

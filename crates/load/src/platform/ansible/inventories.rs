@@ -7,7 +7,6 @@ use crate::shared::signs::{self, says_kafka};
 use crate::shared::yaml_slips;
 use knowledge::spelling;
 use reading::budget::{Limit, beyond};
-use reading::container::Gap;
 
 /// The folders in which people keep their inventories.
 pub(crate) const FOLDERS: [&str; 3] = ["inventory", "inventories", "environments"];

@@ -281,7 +281,7 @@ fn with_inventories(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)])
                 Ok((more, _)) => results.extend(more),
                 Err(limit) => {
                     let why = format!("some playbooks for this Ansible inventory were not checked: {limit}");
-                    repository.reader.log.left_out.push(gap(inventory.place, why));
+                    repository.reader.log.left_out.push(Gap::new(inventory.place, GapCause::OverLimit, why));
                     doubt = Some(inventory.place);
                 }
             }

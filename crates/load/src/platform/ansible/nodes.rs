@@ -20,8 +20,7 @@ use reading::jinja::{Filled, Traced, Value};
 use reading::properties;
 use reading::text::{HOLE, Holes as _};
 
-pub(super) const UNKNOWN_LINES: &str =
-    "a part of the template depends on a value that is only known when Ansible runs";
+const UNKNOWN_LINES: &str = "a part of the template depends on a value that is only known when Ansible runs";
 
 /// A property file or a JAAS file for a server.
 #[derive(Clone)]
@@ -167,7 +166,8 @@ pub(super) fn node(
     parsed.properties.retain(|line| line.key.known().is_some());
     let mut node =
         standalone::node(text.file(), "", "", &parsed, reader.options_in(text.file()).versions(), false);
-    node.incomplete = unknown.map(|place| gap(place, UNKNOWN_LINES)).or(node.incomplete);
+    node.incomplete =
+        unknown.map(|place| Gap::new(place, GapCause::UnknownLines, UNKNOWN_LINES)).or(node.incomplete);
     (standalone::on_host(reader, node, host, own), Arc::new(parsed))
 }
 
@@ -215,7 +215,7 @@ fn of_compose(
     let gap = unknown
         .first()
         .and_then(|line| text.slice(line.clone()).sources().next())
-        .map(|place| gap(place, UNKNOWN_LINES));
+        .map(|place| Gap::new(place, GapCause::UnknownLines, UNKNOWN_LINES));
     let rendered = text.replace(&unknown, "").to_file(&mut reader.sources);
     let folder = path::parent(&on_host(host, &file.path)).to_owned();
     let (mut project, profiles) = compose::project_with_profiles(
@@ -244,7 +244,8 @@ fn of_compose(
     });
     for service in &mut project.services {
         if let Some(own) = service.environment_incomplete.as_mut().filter(|own| missing.contains(&own.span)) {
-            "kraftlint found no task that writes this env file".clone_into(&mut own.why);
+            *own =
+                Gap::new(own.span, GapCause::Elsewhere, "kraftlint found no task that writes this env file");
         }
         service.environment_incomplete = service.environment_incomplete.take().or(gap.clone());
         service.ports_incomplete |= gap.is_some() && !written_ports::are_all(reader, service, filled);

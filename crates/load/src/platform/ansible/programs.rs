@@ -87,7 +87,9 @@ impl Programs {
             path: file.path.clone(),
             name: self.name(reader, target.host, file),
             folder: self.folder(target.host, names_its_cluster(text.as_str())),
-            incomplete: edits.first().map(|edit| gap(edit.place(), "a task edits its file")),
+            incomplete: edits
+                .first()
+                .map(|edit| Gap::new(edit.place(), GapCause::StartScript, "a task edits its file")),
         };
         self.found.rendered.clients.push(client);
         self.found.used_up.extend(file.is_template.then_some(file.template));
@@ -157,7 +159,7 @@ impl Programs {
             let key = line.pair().map_or(line.text, |(key, _)| key);
             let place = Span::new(file.template, line.place(key));
             let why = "the settings of this client are only known when Ansible runs";
-            reader.log.problems.push(Problem::NotSeen(gap(place, why)));
+            reader.log.problems.push(Problem::NotSeen(Gap::new(place, GapCause::ClientOfPlaybook, why)));
             reader.log.unseen_clients.insert(place);
         }
     }
@@ -170,7 +172,7 @@ impl Programs {
             && self.seen.insert((place.file, place.start.to_string()))
         {
             let why = "this task sets max.request.size by editing a file";
-            reader.log.problems.push(Problem::NotSeen(gap(place, why)));
+            reader.log.problems.push(Problem::NotSeen(Gap::new(place, GapCause::ClientOfPlaybook, why)));
             reader.log.unseen_clients.insert(place);
         }
     }

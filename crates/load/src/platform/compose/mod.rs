@@ -22,7 +22,6 @@ use env_examples::EnvExamples;
 use model::stage::Stage;
 use model::{DeploymentRef, Host, Platform};
 use reading::compose::{self, Basis, Command, Known, Problem, Project, Start, Starts};
-use reading::container::ENV_FILE;
 use reading::source::ReadError;
 use reading::text::HOLE;
 
@@ -124,8 +123,11 @@ fn note_missing_env_file(project: &mut Project, starts: &Starts) {
     let Some(start) = starts.without_an_env_file() else { return };
     let Some((missing, _)) = start.missing_env_file() else { return };
     project.problems.retain(|problem| !matches!(problem, Problem::Unset { .. } | Problem::Required { .. }));
-    let why = format!("{ENV_FILE} {} could not be read: {}", missing.replace(HOLE, "*"), ReadError::Missing);
-    project.problems.extend(start.place.map(|place| Problem::NotSeen(gap(place, why))));
+    let path = missing.replace(HOLE, "*");
+    let why = format!("env file {path} could not be read: {}", ReadError::Missing);
+    project.problems.extend(
+        start.place.map(|place| Problem::NotSeen(Gap::new(place, GapCause::MissingEnvFile(path), why))),
+    );
 }
 
 impl Started {

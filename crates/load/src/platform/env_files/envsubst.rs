@@ -42,8 +42,9 @@ pub(super) fn node(
     let node = standalone::node(template, "", "", &parsed, reader.options_in(template).versions(), false);
     let mut node = standalone::on_host(reader, node, &Arc::new(target.host), None);
     node.files.append(&mut files);
-    node.incomplete =
-        node.incomplete.or(open.map(|place| gap(place, "this line may expand to any settings")));
+    node.incomplete = node
+        .incomplete
+        .or(open.map(|place| Gap::new(place, GapCause::Placeholder, "this line may expand to any settings")));
 
     let name = path::file_name(reader.sources.name(template));
     for script in scripts.iter().map(|file| reader.script(*file)) {

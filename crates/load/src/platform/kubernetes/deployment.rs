@@ -12,7 +12,6 @@ use knowledge::neighbour;
 use model::admission::Admission;
 use model::doubts::{Cause, Doubt};
 use model::{Aspect, Phase, Platform, Resources, Unread};
-use reading::container::Gap;
 
 pub(super) fn read<'m>(
     group: &'m Group<'m>,

@@ -357,7 +357,7 @@ fn syntax_errors(tree: &Tree) -> impl Iterator<Item = SyntaxError> {
                 ("there is no anchor for this alias; text that starts with `*` needs quotes", None)
             }
             // Only Compose refuses the rest, such as an empty document.
-            Problem::Refused { message, .. } if yaml::is_refused_tab(problem) => (message.as_str(), None),
+            Problem::Refused { message, is_tab: true, .. } => (message.as_str(), None),
             _ => return None,
         };
         Some(SyntaxError { span: tree.place(problem), message: message.to_owned(), inside })

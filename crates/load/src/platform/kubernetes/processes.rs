@@ -18,7 +18,7 @@ use knowledge::image::{self, Facts};
 use model::{Endpoint, EndpointKind, Instance, Networking, Phase};
 use reading::budget::beyond;
 use reading::container::OtherOption;
-use reading::container::{Gap, UNSEEN_SOURCE, Words};
+use reading::container::Words;
 use reading::{comments, jinja};
 
 /// The processes of each instance. `is_scaled`: an autoscaler changes the number of its pods.
@@ -167,12 +167,17 @@ fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Pr
     bitnami::prepare(workload, &mut process);
     let is_hidden = may_have_hidden_settings(workload, &process, is_kafka);
     if is_hidden || !is_all {
-        let why = match workload.object.is_broken && !workload.object.is_template {
-            true => "its file is not valid YAML",
-            false if !is_hidden && container.has("envFrom") => UNSEEN_SOURCE,
-            false => "the container's start command or a Kubernetes operator may add settings",
+        let (cause, why) = match workload.object.is_broken && !workload.object.is_template {
+            true => (GapCause::PartialFile, "its file is not valid YAML"),
+            false if !is_hidden && container.has("envFrom") => {
+                (GapCause::UnreadEnvFrom, "it takes variables from a ConfigMap or Secret that was not read")
+            }
+            false => (
+                GapCause::StartScript,
+                "the container's start command or a Kubernetes operator may add settings",
+            ),
         };
-        process.environment_incomplete = container.span("image").map(|place| gap(place, why));
+        process.environment_incomplete = container.span("image").map(|place| Gap::new(place, cause, why));
     }
     process
 }

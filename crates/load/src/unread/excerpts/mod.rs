@@ -112,7 +112,7 @@ fn in_file(
         let (shown, anchor) = (reader.names.below_root(name), Span::new(file, 0..0));
         let node = Node {
             settings: part.settings,
-            incomplete: Some(gap(anchor, "only its literal settings are known")),
+            incomplete: Some(Gap::new(anchor, GapCause::Placeholder, "only its literal settings are known")),
             ..Node::new(shown, anchor, path::parent(name), reader.options_in(file).versions())
         };
         found.push(Excerpt {

@@ -21,14 +21,14 @@ use crate::compose::problem::Problem;
 use crate::compose::project::Service;
 use crate::compose::recognise::is_default_file;
 use crate::compose::start::stage_in;
+use crate::gap::{Gap, GapCause};
 use crate::hash::{HashMap, HashSet};
 use crate::sort::{Union, distinct};
 use crate::source::{FileId, Span, path};
 use crate::text::{Holes as _, fits};
 
 /// What a gap says, before the limit, if the budget ends the search.
-pub(in crate::compose) const TOO_MANY_WAYS: &str =
-    "this file is used by too many different `docker compose` commands";
+const TOO_MANY_WAYS: &str = "this file is used by too many different `docker compose` commands";
 
 impl Finder<'_> {
     /// Replaces the `stacks` by a project for each way to start them.
@@ -226,7 +226,10 @@ impl Finder<'_> {
                 let mut stacks = Vec::from_iter(family.stacks.into_iter().map(|(stack, _)| stack));
                 for Loaded { project, .. } in &mut stacks {
                     let place = project.files.first().filter(|_| project.services.iter().any(known.is_node));
-                    let gap = place.map(|file| beyond(limit, Span::new(*file, 0..0), TOO_MANY_WAYS));
+                    let gap = place.map(|file| Gap {
+                        cause: GapCause::TooManyStarts,
+                        ..beyond(limit, Span::new(*file, 0..0), TOO_MANY_WAYS)
+                    });
                     project.services.clear();
                     project.problems = Vec::from_iter(gap.map(Problem::NotSeen));
                 }

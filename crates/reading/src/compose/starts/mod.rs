@@ -10,8 +10,6 @@ mod resolve;
 mod search;
 mod swarm;
 
-pub(super) use families::TOO_MANY_WAYS;
-
 use super::commands::Command;
 use super::project::Service;
 use super::start::{Basis, Creates, Start, Starts};

@@ -1,10 +1,11 @@
 //! Which tools to ask about a cluster, and at which address.
 
 use super::entrance::Entrance;
-use super::preamble::{Preamble, is_name, quoted};
+use super::preamble::{Preamble, is_name};
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::Secrets;
 use crate::base::prelude::*;
+use crate::base::shell_word::quoted;
 use crate::base::wording::form::Form;
 use crate::base::wording::tools::{is_made_up, is_open};
 

@@ -1,9 +1,10 @@
 //! How a command gets from the user's shell to the place where a broker has Kafka's tools.
 
-use super::preamble::{Preamble, is_name, quoted};
+use super::preamble::{Preamble, is_name};
 use crate::base::finding::task::Shell;
 use crate::base::platform::rolling::workload;
 use crate::base::prelude::*;
+use crate::base::shell_word::quoted;
 use crate::base::wording::form::Form;
 use crate::base::wording::start_variables::{NodeStarts, StartVariables};
 use crate::base::wording::target::{compose_options, namespace};

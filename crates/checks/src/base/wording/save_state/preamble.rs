@@ -1,6 +1,6 @@
 //! Turns text from the files into words of a command. What they do not say, the user puts into a variable.
 
-use std::borrow::Cow;
+use crate::base::shell_word::quoted;
 
 /// What the user has to know and to supply before the commands run.
 #[derive(Debug, Default)]
@@ -61,14 +61,4 @@ pub(crate) fn is_name(text: &str) -> bool {
     !text.is_empty()
         && !text.starts_with('-')
         && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:,[]".contains(c))
-}
-
-/// `text` as one word for a shell.
-pub fn quoted(text: &str) -> Cow<'_, str> {
-    let is_plain = text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:,".contains(c));
-    // Printing may put a space between two colons, so that a build server does not see a command.
-    if is_plain && !text.is_empty() && !text.contains("::") {
-        return text.into();
-    }
-    format!("'{}'", text.replace('\'', r"'\''")).into()
 }

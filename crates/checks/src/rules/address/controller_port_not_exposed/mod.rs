@@ -13,7 +13,7 @@ use super::firewall;
 use crate::base::finding::alike;
 use crate::base::lookups::dynamic_quorum;
 use crate::base::outcome::{
-    Founding, FoundingCheck, Judgement, Members, Missing, OPEN_PORT, Outcome, Reliance, SERVERS, Subject,
+    Founding, FoundingCheck, Judgement, Members, Missing, Outcome, Reliance, SERVERS, Subject,
     USES_ZOOKEEPER, VOTERS, does_not_apply,
 };
 use crate::base::prelude::*;
@@ -145,20 +145,19 @@ fn has_open_port(cx: &Subject<'_>, link: &Link<'_>) -> Result<(), Missing> {
         Way::Unknown(Gap::UnusedFile) => Missing::beyond_files(
             format!("the files do not show how {from} reaches the containers"),
             asked.entry.span(),
-            "If this file is unused, skip it with --exclude.",
+            GapKind::FileBesideContainers,
         ),
         Way::Unknown(Gap::Interface(listener)) => {
             let what = format!(
                 "{to} listens on {}, but the nodes look for it at {}",
                 listener.host, asked.address.host
             );
-            let help = "Use the same address in both places, or omit the host from the listener.";
-            Missing::to_supply(what, listener.entry.span(), help)
+            Missing::to_supply(what, listener.entry.span(), GapKind::OtherAddress)
         }
         Way::Unknown(Gap::Firewall(wall)) => Missing::to_supply(
             format!("a firewall may block the controller port of {to}"),
             wall.rule.place,
-            OPEN_PORT,
+            GapKind::PossibleBarrier,
         ),
     })
 }

@@ -6,6 +6,7 @@ use std::cell::LazyCell;
 
 use crate::base::lookups::jaas_file::needed_jaas_file;
 use crate::base::prelude::*;
+use crate::base::wording::supply;
 use model::{Absent, Table};
 use reading::compose::Problem;
 use reading::container::MountKind;
@@ -117,6 +118,13 @@ fn reference(cx: &WholeRun<'_>, deployment: &Deployment, span: Span, path: &str,
         || env_file && (!absent.repository || path::file_name(path).starts_with(".env"))
     {
         finding = finding.severity(Severity::Info);
+    }
+    // The file may well exist on the user's machine, so its settings are unknown rather than wrong.
+    if finding.current_severity() == Severity::Info {
+        finding.gap = Some(match absent.sample {
+            Some(example) if path::file_name(path) == ".env" => GapKind::MissingDotenv(example),
+            _ => supply::at(cx, span, supply::missing_file(path)),
+        });
     }
     finding
 }

@@ -10,16 +10,11 @@ mod values;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use knowledge::secret::is_secret_key;
-use reading::compose::{Problem, Unseen};
-use reading::container::{Gap, UNFILLED_TEMPLATE};
+use reading::compose::Problem;
+use reading::gap::{Gap, GapCause};
 use reading::source::ReadError;
 
 const NO_IMAGE: &str = "`image` is missing, and the defaults depend on the image";
-const OWN_FILE: &str =
-    "To check the file, pass it (or a copy with all values filled in) on the command line.";
-const FOLDER_ABOVE: &str = "To check it, run kraftlint on a folder that contains both files.";
-const ONE_START: &str = "To check one combination of compose files at a time, pass them with -f.";
-const LINKED_FILE: &str = "To check the file, also pass the folder that the link points to.";
 
 /// A node, its cluster, and the place to report.
 type Place<'m> = (ClusterRef, &'m Node, Span);
@@ -48,7 +43,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// May any service be in what was not read? A project of which nothing else is known may also get all from a remote file.
 fn may_hide_node(problem: &Problem, deployment: &Deployment) -> bool {
     let Problem::NotSeen(gap) = problem else { return false };
-    Unseen::of_gap(gap).is_some() || deployment.processes.is_empty()
+    gap.hides_compose_files() || deployment.processes.is_empty()
 }
 
 fn missing_file(problem: &Problem) -> Option<Span> {
@@ -86,25 +81,28 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
                 if gap.span == node.anchor && supply::lacks_image(cx, node) { NO_IMAGE } else { &gap.why };
             let exact =
                 placeholder(cx, node, gap).map(|text| format!("a line contains the placeholder `{text}`"));
-            let (name, supply) = (mention(cx.model.workload_name(node)), supply::settings(cx, node));
-            let message = match supply::missing_mount(cx, node).filter(|_| supply == supply::MISSING_FILE) {
-                Some((missing, _)) => format!("{missing}, so some settings of {name} are not known"),
-                None => may_have_more(&name, exact.as_deref().unwrap_or(why)),
-            };
-            out.push(skipped(gap.span, message, supply).node(node).cluster(at));
+            let (name, kind) = (mention(cx.model.workload_name(node)), supply::settings(cx, node));
+            let message =
+                match supply::missing_mount(cx, node).filter(|_| matches!(kind, GapKind::MissingFile(_))) {
+                    Some(Gap { why: missing, .. }) => {
+                        format!("{missing}, so some settings of {name} are not known")
+                    }
+                    None => may_have_more(&name, exact.as_deref().unwrap_or(why)),
+                };
+            out.push(skipped(gap.span, message, kind).node(node).cluster(at));
         }
     }
 
     out.extend(images.into_values().filter_map(|nodes| unknown_image(cx, &nodes)));
     for ((why, ..), nodes) in implied {
-        out.extend(of_nodes(cx, &nodes, |names| may_have_more(&names, why)));
+        out.extend(of_nodes(cx, &nodes, supply::settings, |names| may_have_more(&names, why)));
     }
 }
 
 /// The placeholder at `gap`, if it is only a name in brackets. Anything more, such as a default, may be a secret.
 fn placeholder(cx: &Context<'_>, node: &Node, gap: &Gap) -> Option<String> {
     const LONGEST_NAME: usize = 60;
-    if gap.why != UNFILLED_TEMPLATE {
+    if gap.cause != GapCause::UnfilledTemplate {
         return None;
     }
     let harmless = node.settings.iter().filter(|setting| !is_secret_key(setting.key()));
@@ -126,56 +124,53 @@ fn may_have_more(names: &str, why: &str) -> String {
 }
 
 fn in_deployment(problem: &Problem, reported: &HashSet<Span>) -> Option<Finding> {
-    let (place, message) = match problem {
+    Some(match problem {
         Problem::NotSeen(gap) if !reported.contains(&gap.span) => {
-            return Some(skipped(gap.span, format!("not checked: {}", gap.why), way_to_see(gap)));
+            skipped(gap.span, format!("not checked: {}", gap.why), supply::of_gap(gap))
         }
         Problem::Unreadable {
             asked: Some(span),
             path,
             reason: reason @ (ReadError::Outside | ReadError::NotRegular),
-        } => (*span, format!("{path} was not read: {reason}")),
+        } => skipped(*span, format!("{path} was not read: {reason}"), GapKind::SettingsElsewhere),
         Problem::MissingReference { span, path, what } if !reported.contains(span) => {
             let message = format!("the {what} {path} does not exist, so its settings are unknown");
-            return Some(skipped(*span, message, supply::MISSING_FILE));
+            skipped(*span, message, supply::missing_file(path))
         }
         _ => return None,
-    };
-    Some(skipped(place, message, supply::FINISHED_FILE))
-}
-
-fn way_to_see(gap: &Gap) -> Supply {
-    match Unseen::of_gap(gap) {
-        Some(Unseen::Outside) => FOLDER_ABOVE.into(),
-        Some(Unseen::TooManyStarts) => ONE_START.into(),
-        Some(Unseen::TooManyFiles) | None => supply::FINISHED_FILE,
-    }
+    })
 }
 
 /// Such a file may as well be for a client.
 fn in_other_file(cx: &WholeRun<'_>, problem: &Problem) -> Option<Finding> {
-    let (place, message) = match problem {
-        Problem::NotSeen(gap) => (gap.span, format!("not checked: {}", gap.why)),
+    let start_of = |path| Some(Span::new(cx.sources.find(path)?, 0..0));
+    Some(match problem {
+        Problem::NotSeen(gap) => {
+            let kind = match gap.cause {
+                GapCause::StartScript | GapCause::ClientOfPlaybook => supply::of_gap(gap),
+                _ => GapKind::UnreadFile(gap.why.clone()),
+            };
+            skipped(gap.span, format!("not checked: {}", gap.why), kind)
+        }
         Problem::Unreadable { path, reason: ReadError::Outside, .. } => {
             let message =
-                "this file was not read: it is a symbolic link that points outside the folder being checked"
-                    .to_owned();
-            return Some(skipped(Span::new(cx.sources.find(path)?, 0..0), message, LINKED_FILE));
+                "this file was not read: it is a symbolic link that points outside the folder being checked";
+            skipped(start_of(path)?, message.to_owned(), GapKind::OutsideFolder)
         }
-        Problem::Unreadable { path, reason: reason @ ReadError::NotRegular, .. } => (
-            Span { file: cx.sources.find(path)?, start: 0, end: 0 },
-            format!("{path} was not read: {reason}"),
-        ),
+        Problem::Unreadable { path, reason: reason @ ReadError::NotRegular, .. } => {
+            let message = format!("{path} was not read: {reason}");
+            skipped(start_of(path)?, message.clone(), GapKind::UnreadFile(message))
+        }
         _ => return None,
-    };
-    Some(skipped(place, message, OWN_FILE))
+    })
 }
 
-/// A gap, and how to close it.
-pub(crate) fn skipped(span: Span, message: String, supply: impl Into<Supply>) -> Finding {
-    let gap =
-        Finding::new(Code::KL903, span, message).label("not fully checked").help("Some checks were skipped.");
-    gap.closed_by(supply.into())
+/// The finding for a gap.
+pub(crate) fn skipped(span: Span, message: String, kind: GapKind) -> Finding {
+    Finding::new(Code::KL903, span, message)
+        .label("not fully checked")
+        .help("Some checks were skipped.")
+        .gap(kind)
 }
 
 /// An unknown image, with the nodes that run it.
@@ -197,22 +192,27 @@ fn unknown_image(cx: &Context<'_>, nodes: &[Place<'_>]) -> Option<Finding> {
     let message = |names: String| {
         format!("kraftlint does not know the image used by {names}{name}, and assumes that {read_as}")
     };
-    let mut finding = of_nodes(cx, nodes, message)?.label("unknown image");
-    if supply::lacks_only_image_variables(cx, first) {
-        finding.remedy = Some(Remedy::ImageVariables);
+    let mut finding = of_nodes(cx, nodes, supply::image, message)?.label("unknown image");
+    if matches!(finding.gap, Some(GapKind::UnsetVariables(_))) {
+        finding = finding.needs(ProgramOption::Env);
     }
     Some(finding)
 }
 
 /// One finding about nodes with the same image: for each, its cluster and the place. `message` gets their names.
-fn of_nodes(cx: &Context<'_>, nodes: &[Place<'_>], message: impl Fn(String) -> String) -> Option<Finding> {
+fn of_nodes(
+    cx: &Context<'_>,
+    nodes: &[Place<'_>],
+    kind_of: fn(&Context<'_>, &Node) -> GapKind,
+    message: impl Fn(String) -> String,
+) -> Option<Finding> {
     let ((cluster, first, place), rest) = nodes.split_first()?;
     let names = match rest {
         [] => first.to_string(),
         [(_, other, _)] => format!("{first} and {other}"),
         _ => format!("{first} and {} more nodes", rest.len()),
     };
-    let mut finding = skipped(*place, message(names), supply::settings(cx, first)).node(first);
+    let mut finding = skipped(*place, message(names), kind_of(cx, first)).node(first);
     for (_, node, place) in rest {
         finding = finding.related(*place, "also here").node(node);
     }

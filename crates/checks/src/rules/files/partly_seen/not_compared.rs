@@ -37,7 +37,7 @@ fn why_not(cx: &OneState<'_>, member: Member<'_>) -> Option<Reason> {
 }
 
 fn finding(reason: Reason, nodes: &[&Node], output: Span) -> Finding {
-    let (why, help) = match reason {
+    let (why, advice) = match reason {
         Reason::Missing => (
             "they are missing from the saved state",
             "Save the output of kafka-configs again while all brokers are up, with --all and without \
@@ -56,8 +56,9 @@ fn finding(reason: Reason, nodes: &[&Node], output: Span) -> Finding {
 
     let names = join_all(&Vec::from_iter(nodes.iter().map(ToString::to_string)));
     let message = format!("the settings of {names} were not compared: {why}");
-    let finding = Finding::new(Code::KL903, output, message).label("only describes other nodes").help(help);
-    let finding = finding.key("state");
+    let problem = format!("some settings were not compared, because {why}");
+    let finding = Finding::new(Code::KL903, output, message).label("only describes other nodes");
+    let finding = finding.gap(GapKind::UnusableState { problem, advice }).key("state");
 
     // Without nodes, it is a gap in the whole run, which makes a plan uncertain.
     if reason != Reason::Controller {

@@ -15,8 +15,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 fn overlooked(cx: &Context<'_>, Overlooked { place, obstacle, process, .. }: &Overlooked) -> Finding {
     let container = process.and_then(|at| cx.model.process(at));
-    let lacks_dockerfile = container.is_some_and(|one| one.build.is_none()) && !cx.is_picked(place.file);
-    let (why, advice) = match obstacle {
+    let (why, kind) = match obstacle {
         Obstacle::SetAside(what) => {
             let message =
                 format!("the Kafka node in this file was not checked, because the file looks like {what}");
@@ -24,20 +23,19 @@ fn overlooked(cx: &Context<'_>, Overlooked { place, obstacle, process, .. }: &Ov
         }
         Obstacle::UnknownBase => return overlay_without_base(*place, container),
         Obstacle::WindowsScript => return windows_script(*place),
-        Obstacle::Command => ("its command does not seem to start Kafka", supply::FINISHED_FILE),
-        Obstacle::IgnoredByImage => ("its image does not read them", supply::FINISHED_FILE),
+        Obstacle::Command => ("its command does not seem to start Kafka", GapKind::StartScript),
+        Obstacle::IgnoredByImage => ("its image does not read them", GapKind::FileInImage),
         Obstacle::UnknownImage => {
-            let advice = if lacks_dockerfile { supply::DOCKERFILE } else { supply::FINISHED_FILE };
-            ("kraftlint cannot tell what its image does with them", advice)
+            ("kraftlint cannot tell what its image does with them", supply::image_of_container(cx, container))
         }
-        Obstacle::UnknownUse => ("kraftlint cannot tell how they are used", supply::UNUSED_FILE),
+        Obstacle::UnknownUse => ("kraftlint cannot tell how they are used", GapKind::SkippedFile),
     };
 
     let owner = container.map_or("this file".to_owned(), ToString::to_string);
     let message = format!("{owner} has Kafka node settings that were not checked, because {why}");
     let finding = Finding::new(Code::KL903, *place, message)
         .label("not treated as a node")
-        .closed_by(supply::at(cx, *place, advice));
+        .gap(supply::at(cx, *place, kind));
     match container {
         Some(_) => finding.key("image"),
         None => finding.key("settings").needs(ProgramOption::Exclude),
@@ -49,10 +47,7 @@ fn overlay_without_base(place: Span, service: Option<&Process>) -> Finding {
         "this override file was not checked, because kraftlint cannot tell which compose file it overrides";
     let finding = Finding::new(Code::KL903, place, message)
         .label("same name as a Kafka node")
-        .help(
-            "Pass the base compose file and this file with -f, or list both in a [[project]] in \
-             kraftlint.toml. If this file is unused, skip it with --exclude.",
-        )
+        .gap(GapKind::MissingBaseFile)
         .needs(ProgramOption::Exclude);
 
     // Another program may have a service of the same name, such as `broker`.
@@ -66,7 +61,7 @@ fn windows_script(place: Span) -> Finding {
     let message = "this format command was not checked, because kraftlint does not read Windows scripts";
     Finding::new(Code::KL903, place, message)
         .label("its cluster id was not compared")
-        .help("Make sure that all nodes of the cluster are formatted with the same cluster id.")
+        .gap(GapKind::WindowsScript)
         .tolerated()
 }
 
@@ -120,7 +115,7 @@ fn finding(file: &SetAside, message: String) -> Finding {
 fn unused_file(place: Span, message: String) -> Finding {
     Finding::new(Code::KL903, place, message)
         .label("not treated as a node")
-        .help("If a node uses this file, pass the file on the command line. If not, skip it with --exclude.")
+        .gap(GapKind::SetAsideFile)
         .needs(ProgramOption::File)
         .needs(ProgramOption::Exclude)
 }

@@ -48,13 +48,21 @@ fn not_known(cx: &Context<'_>, node: &Node, first: &Setting, rest: &[&Setting]) 
 
     let is_rendered = node.host.is_some() && trace::is_rendered(node.anchor, cx.sources);
     let hole = if is_rendered { supply::holes(&first.value).next() } else { None };
-    let mut advice = all().map(|setting| supply::value(cx, node, setting));
-    let advice = advice.find(|advice| *advice != supply::VARIABLES).unwrap_or(supply::VARIABLES);
+    let kind = common_kind(all().map(|setting| supply::value(cx, node, setting)));
 
-    let mut finding = skipped(hole.unwrap_or(first.name.span()), message, advice).label("not known");
-    finding.remedy = Some(Remedy::ForValues(advice));
+    let mut finding = skipped(hole.unwrap_or(first.name.span()), message, kind).label("not known");
     finding.assessment.is_tolerated = all().all(|setting| supply::lacks_only_facts(node, setting));
     finding
+}
+
+/// The kind whose action supplies all values. Setting variables is only enough if each value lacks nothing else.
+fn common_kind(kinds: impl Iterator<Item = GapKind>) -> GapKind {
+    let mut variables = Vec::new();
+    for kind in kinds {
+        let GapKind::UnsetVariables(names) = kind else { return kind };
+        variables.extend(names);
+    }
+    GapKind::UnsetVariables(distinct(variables))
 }
 
 /// The unknown values in a file that a script writes. Secrets are meant to come from elsewhere.

@@ -53,7 +53,12 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let shared = shared_id(cx, first, &ids)?;
     if shared.value().is_none() && supply::becomes_empty(cx, shared.node.unwrap_or(first), shared.id.span) {
         let what = "the variable with the cluster id is not set in these files".to_owned();
-        return Err(Missing::beyond_files(what, shared.id.span, supply::VARIABLES));
+        let kind = supply::variable_at(cx, shared.node.unwrap_or(first), shared.id.span);
+        return Err(Missing::beyond_files(
+            what,
+            shared.id.span,
+            kind.unwrap_or(GapKind::UnsetVariables(Vec::new())),
+        ));
     }
     cx.all_nodes()?;
 
@@ -87,7 +92,7 @@ fn with_two_spellings(cx: &Subject<'_>, place: Span) -> Judgement {
     if cx.versions().without(checking_releases()).is_empty() {
         return Ok(Outcome::Holds(what));
     }
-    Err(Missing::beyond_files(what, place, "Spell it the same way on every node."))
+    Err(Missing::beyond_files(what, place, GapKind::TwoSpellings))
 }
 
 /// The findings for ids that differ, either in their values or in how they are generated.
@@ -137,9 +142,8 @@ fn shared_id<'i, 'm>(cx: &Subject<'_>, first: &Node, ids: &'i [Given<'m>]) -> Re
 
 fn not_known(cx: &Subject<'_>, node: &Node, given: &Given<'_>) -> Missing {
     let place = given.id.span;
-    let help =
-        if supply::has_unset_variable(cx, node, place) { supply::VARIABLES } else { supply::META_FILE };
-    Missing::beyond_files(format!("the cluster id of {node} is only known at run time"), place, help)
+    let kind = supply::variable_at(cx, node, place).unwrap_or(GapKind::ClusterIdElsewhere);
+    Missing::beyond_files(format!("the cluster id of {node} is only known at run time"), place, kind)
 }
 
 /// Explains why the files show no cluster id for `node`, and what would supply it.
@@ -149,7 +153,7 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
     }
     if let Some(place) = format_for_windows(cx, node) {
         let what = format!("{node} may be formatted by a Windows script, which kraftlint does not read");
-        return Missing::beyond_files(what, place, supply::META_FILE);
+        return Missing::beyond_files(what, place, GapKind::WindowsScript);
     }
     let is_plain_file = node.process.is_none() && node.host.is_none() && node.incomplete.is_none();
     if is_plain_file && let Some(count) = ignored::count_if_all_agree(cx) {
@@ -157,7 +161,7 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
         let what = format!(
             "cluster.id is the same in {all} files, but Kafka takes the id from `kafka-storage format`"
         );
-        return Missing::beyond_files(what, node.anchor, supply::FORMAT_SCRIPT_FOR_ID);
+        return Missing::beyond_files(what, node.anchor, GapKind::IgnoredClusterId);
     }
     if is_plain_file && cx.kraft_nodes().any(|other| effective(other).is_some()) {
         let without_id = Vec::from_iter(cx.kraft_nodes().filter(|other| effective(other).is_none()));
@@ -166,17 +170,17 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
             "the files do not show the id that {} {gets} from `kafka-storage format`",
             join_nodes(without_id)
         );
-        return Missing::beyond_files(what, node.anchor, supply::FORMAT_SCRIPT_FOR_ID);
+        return Missing::beyond_files(what, node.anchor, GapKind::NoFormatCommand);
     }
-    if let Some((why, place)) = supply::missing_mount(cx, node) {
-        return Missing::beyond_files(why, place, supply::MISSING_FILE);
+    if let Some(mount) = supply::missing_mount(cx, node) {
+        return Missing::beyond_files(mount.why.clone(), mount.span, supply::of_gap(&mount));
     }
 
     let what = format!("kraftlint found no `kafka-storage format` command for {node}");
     Missing::beyond_files(
         what,
         node.anchor,
-        if is_plain_file { supply::FORMAT_SCRIPT } else { supply::META_FILE },
+        if is_plain_file { GapKind::NoFormatCommand } else { GapKind::ClusterIdElsewhere },
     )
 }
 

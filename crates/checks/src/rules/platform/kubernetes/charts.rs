@@ -53,10 +53,8 @@ fn nested(key: &str) -> String {
 fn left_out(dependencies: &[Text]) -> Option<Finding> {
     let names = join_names(&Vec::from_iter(dependencies.iter().map(Text::as_str)));
     let message = format!("this chart was rendered without {names}, which its Kafka templates do not need");
-    let finding =
-        Finding::new(Code::KL903, dependencies.first()?.span(), message).label("not in charts/").help(
-            "kraftlint does not download dependencies. To check the whole chart, run `helm dependency \
-             build` first.",
-        );
+    let finding = Finding::new(Code::KL903, dependencies.first()?.span(), message)
+        .label("not in charts/")
+        .gap(GapKind::MissingDependencies);
     Some(finding.key("dependencies").tolerated())
 }

@@ -21,7 +21,7 @@ pub(super) fn only_stand_in(cx: &Context<'_>, id: i32, nodes: &[&Node]) -> Resul
 
     let what = format!("if {parked} is scaled up from 0 replicas, it will share id {id} with {running}");
     let place = parked.id_setting().map_or(parked.anchor, |setting| setting.value.span());
-    Err(Missing::to_supply(what, place, "Give it its own id before you scale it up."))
+    Err(Missing::to_supply(what, place, GapKind::SpareWithSameId))
 }
 
 /// Says why these nodes may share their id.

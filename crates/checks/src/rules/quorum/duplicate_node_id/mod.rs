@@ -122,11 +122,7 @@ fn was_compared(cx: &Subject<'_>, node: &Node, by_id: &BTreeMap<i32, Vec<&Node>>
     if is_further_copy || cx.model.copies(node).is_none_or(|copies| copies > 1) {
         let what =
             format!("it is not known how many instances of {node} run, and all would have the id {id}");
-        return Err(Missing::to_supply(
-            what,
-            node.anchor,
-            "Run only one replica, or give each replica its own id.",
-        ));
+        return Err(Missing::to_supply(what, node.anchor, GapKind::UnknownReplicas));
     }
     Ok(())
 }

@@ -23,8 +23,7 @@ pub(super) fn answer(cx: &Subject<'_>) -> Judgement {
         if (!is_static || list.key() == SERVERS) && !cx.links.listed_on(node).iter().any(names_controller) {
             let what =
                 format!("the files do not show that {node} looks for the same controllers as the others");
-            let help = "Use the host names from the controllers' listeners.";
-            return Err(Missing::beyond_files(what, list.value.span(), help));
+            return Err(Missing::beyond_files(what, list.value.span(), GapKind::OtherAddress));
         }
     }
 
@@ -81,9 +80,7 @@ fn has_right_host(link: &Link<'_>) -> Result<(), Missing> {
     match link.way {
         Way::Unknown(Gap::SecondAddress(own)) => {
             let what = format!("the voter list has {listed} for {to}, but its own address is {own}");
-            let help = "Use the node's own address in the voter list. If it has both addresses, use the one from \
-                 the voter list in its controller listener.";
-            Err(Missing::to_supply(what, link.asked.entry.span(), help))
+            Err(Missing::to_supply(what, link.asked.entry.span(), GapKind::OtherAddress))
         }
         Way::Blocked(barrier) if barrier.is_about_host() => {
             Err(Missing::undecided(format!("{listed} does not resolve to {to}"), link.asked.entry.span()))

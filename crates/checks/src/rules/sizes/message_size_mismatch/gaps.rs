@@ -1,5 +1,6 @@
 //! What keeps the check from holding, although no two limits are known to contradict each other.
 
+use crate::base::diagnostic::gap::SizeLimits;
 use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
 use crate::base::lookups::size_limits::{DEFAULT_LIMIT, MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, number};
 use crate::base::outcome::{Missing, Subject, first_hole};
@@ -12,24 +13,13 @@ use model::Topic;
 use model::size_limits::{ForeignKey, Unsure};
 use reading::state::{Number, State};
 
-const WRITE_NUMBER: &str = "Write a plain number there, or give its variable a value.";
-const WRITE_OR_COMPARE: &str =
-    "Find out which value is used, and check that no producer sends more than the brokers and topics accept.";
-const COMPARE: &str = "Make sure that this limit is at least as high as the producers' limits.";
-const OWN_TOPICS: &str =
-    "Make sure that the topics that this producer writes to accept messages of that size.";
-const FOR_PRODUCER: &str =
-    "If the producer writes to this cluster, lower its limit, or raise the limit of the brokers and topics.";
-const FOR_TOPIC: &str =
-    "If producers write to this topic or broker, raise its limit, or lower the producers' limits.";
-
 /// A limit that never takes effect does not show what a producer sends.
 pub(super) fn of_libraries(limits: &Limits<'_>) -> Result<(), Missing> {
     let Some(ForeignKey { place, library, effect, advice, .. }) = limits.nearby.foreign else {
         return Ok(());
     };
     let what = format!("this line sets a size limit under a name that {library} does not use, so {effect}");
-    Err(Missing::to_supply(what, place, advice))
+    Err(Missing::to_supply(what, place, GapKind::ForeignLimit { library, advice }))
 }
 
 pub(super) fn of_producers(producers: &Producers<'_>) -> Result<(), Missing> {
@@ -38,9 +28,9 @@ pub(super) fn of_producers(producers: &Producers<'_>) -> Result<(), Missing> {
     let what = format!("the {MAX_REQUEST_SIZE} of {name} is not known");
     Err(match unknown {
         Unknown::Value(value) => {
-            Missing::to_supply(what, first_hole(value).unwrap_or(value.span()), WRITE_NUMBER)
+            Missing::to_supply(what, first_hole(value).unwrap_or(value.span()), GapKind::UnknownLimit)
         }
-        Unknown::Settings(place) => Missing::beyond_files(what, *place, "Set max.request.size in that file."),
+        Unknown::Settings(place) => Missing::beyond_files(what, *place, GapKind::UnknownProducerLimit),
     })
 }
 
@@ -67,26 +57,31 @@ pub(super) fn of_comparison(compared: &Comparison<'_>, limits: &Limits<'_>) -> R
     }
 
     let (what, place) = (both_limits(compared, limits), compared.producer.place());
+    let unclear_producer = GapKind::UnclearProducer(size_limits(compared, limits));
+    let unclear_topics = GapKind::UnclearTopics(compared.producer.bytes);
     if let Some(reason) = compared.unsure {
         let missing = if reason == Unsure::TestCode { Missing::beyond_files } else { Missing::to_supply };
-        return Err(missing(format!("{what}; {}", why_unsure(reason)), place, FOR_PRODUCER));
+        return Err(missing(format!("{what}; {}", why_unsure(reason)), place, unclear_producer));
     }
     match compared.fit {
-        Fit::Partly => Err(Missing::to_supply(what, place, OWN_TOPICS)),
-        Fit::IfRaised { topic, .. } => Err(Missing::to_supply(what, topic.limit.place, OWN_TOPICS)),
-        Fit::OnlyInState { .. } => {
-            Err(Missing::beyond_files(what, place, "Add the running cluster's limit to the files."))
-        }
+        Fit::Partly => Err(Missing::to_supply(what, place, unclear_topics)),
+        Fit::IfRaised { topic, .. } => Err(Missing::to_supply(what, topic.limit.place, unclear_topics)),
+        Fit::OnlyInState { .. } => Err(Missing::beyond_files(what, place, GapKind::LimitOnlyInState)),
         _ if bottleneck.is_some_and(|limit| compared.may_shrink_to(limit)) => Ok(()),
-        _ => Err(Missing::beyond_files(what, place, FOR_PRODUCER)),
+        _ => Err(Missing::beyond_files(what, place, unclear_producer)),
     }
 }
 
 /// No file can show how well messages compress, so `--strict` does not ask for that.
 pub(super) fn of_compression(compared: &Comparison<'_>, limits: &Limits<'_>) -> Missing {
-    let help = "If the messages do not compress that well, lower the producer's limit, or raise the limit of the brokers and \
-                topics (see KL401).";
-    Missing::beyond_files(both_limits(compared, limits), compared.producer.place(), help)
+    let kind = GapKind::UnclearCompression(size_limits(compared, limits));
+    Missing::beyond_files(both_limits(compared, limits), compared.producer.place(), kind)
+}
+
+/// What the producer may send, and the lowest limit in its way.
+fn size_limits(compared: &Comparison<'_>, limits: &Limits<'_>) -> SizeLimits {
+    let accepted = compared.bottleneck().unwrap_or(limits.lowest());
+    SizeLimits { sent: compared.producer.bytes, accepted }
 }
 
 /// What a producer may send, and what stands in its way.
@@ -145,14 +140,18 @@ fn why_unsure(reason: Unsure) -> &'static str {
 /// Limits whose value or owner is not known only matter if they may not fit. Returns the highest.
 pub(super) fn of_nearby_producers(limits: &Limits<'_>) -> Result<i64, Missing> {
     let Some(LooseLimit { place, bytes }) = limits.nearby.most_sent else { return Ok(0) };
-    let (what, help) = match bytes {
+    let (what, kind) = match bytes {
         Some(bytes) if bytes <= limits.lowest() => return Ok(bytes),
-        Some(bytes) => {
-            (format!("a limit of {} was found that may belong to a producer", size(bytes)), FOR_PRODUCER)
-        }
-        None => ("a producer sets a size limit whose value is not known".to_owned(), WRITE_OR_COMPARE),
+        Some(bytes) => (
+            format!("a limit of {} was found that may belong to a producer", size(bytes)),
+            GapKind::UnclearProducer(SizeLimits { sent: bytes, accepted: limits.lowest() }),
+        ),
+        None => (
+            "a producer sets a size limit whose value is not known".to_owned(),
+            GapKind::ComputedProducerLimit(limits.lowest()),
+        ),
     };
-    Err(Missing::to_supply(format!("{}, and {what}", limits.describe_lowest()), place, help))
+    Err(Missing::to_supply(format!("{}, and {what}", limits.describe_lowest()), place, kind))
 }
 
 /// Limits of topics and brokers that may apply, and may be below what is `sent`.
@@ -174,11 +173,11 @@ pub(super) fn of_other_limits(
             size(sent),
             size(value)
         );
-        return Err(Missing::beyond_files(what, span, "Apply the files, and save the state again."));
+        return Err(Missing::beyond_files(what, span, GapKind::LimitNotApplied));
     }
 
     let Some(LooseLimit { place, bytes }) = limits.nearby.least_accepted else { return Ok(()) };
-    let (what, help) = match bytes {
+    let (what, kind) = match bytes {
         Some(bytes) if bytes >= sent => return Ok(()),
         Some(bytes) => (
             format!(
@@ -186,17 +185,17 @@ pub(super) fn of_other_limits(
                 size(bytes),
                 size(sent)
             ),
-            FOR_TOPIC,
+            GapKind::UnclearTopicLimit(sent),
         ),
         None => (
             format!(
                 "the limit of a topic or broker is not known; producers allow messages of up to {}",
                 size(sent)
             ),
-            WRITE_OR_COMPARE,
+            GapKind::UnclearTopicLimit(sent),
         ),
     };
-    Err(Missing::to_supply(what, place, help))
+    Err(Missing::to_supply(what, place, kind))
 }
 
 /// A file that no command applies may still be for this cluster, and for any of its topics.
@@ -211,14 +210,14 @@ fn of_topic_files(cx: &Subject<'_>, bytes: i64) -> Result<(), Missing> {
                 "the topic in this file may accept less than the {} that producers allow",
                 size(bytes)
             );
-            return Err(Missing::to_supply(what, limit.span(), COMPARE));
+            return Err(Missing::to_supply(what, limit.span(), GapKind::UnclearTopicLimit(bytes)));
         }
     }
     Ok(())
 }
 
 fn changed_by_command(place: Span) -> Missing {
-    Missing::to_supply(format!("a command changes {MESSAGE_MAX_BYTES}"), place, COMPARE)
+    Missing::to_supply(format!("a command changes {MESSAGE_MAX_BYTES}"), place, GapKind::LimitOfCommand)
 }
 
 /// Commands and resources that set a limit, but do not show which one is in effect.
@@ -235,7 +234,7 @@ pub(super) fn of_commands(cx: &Subject<'_>) -> Result<(), Missing> {
     let topics = cx.topics();
     if let Some(file) = topics.clone().find_map(Topic::unread_config_file) {
         let what = format!("a file that was not found may set a topic's {MAX_MESSAGE_BYTES}");
-        return Err(Missing::to_supply(what, file.span(), COMPARE));
+        return Err(Missing::to_supply(what, file.span(), GapKind::LimitOfCommand));
     }
     for (key, value) in topics.flat_map(|topic| &topic.configs) {
         let hole = if key.as_str() == MAX_MESSAGE_BYTES { not_a_number(value) } else { first_hole(key) };
@@ -243,7 +242,7 @@ pub(super) fn of_commands(cx: &Subject<'_>) -> Result<(), Missing> {
             return Err(Missing::to_supply(
                 format!("a topic's {MAX_MESSAGE_BYTES} is not known"),
                 place,
-                WRITE_NUMBER,
+                GapKind::UnknownLimit,
             ));
         }
     }

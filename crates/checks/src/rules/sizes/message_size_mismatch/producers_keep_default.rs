@@ -70,7 +70,7 @@ pub(super) fn gap(cx: &OneCluster<'_>, brokers: &[&Node]) -> Result<(), Missing>
         size(ignored.bytes),
         mention(name)
     );
-    Err(Missing::to_supply(what, ignored.name.span(), "Move this limit from the broker to the producer."))
+    Err(Missing::to_supply(what, ignored.name.span(), GapKind::MisplacedLimit))
 }
 
 /// With any prefix, such as `producer.`.

@@ -183,7 +183,8 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
         help,
         markup: Markup::new(parts),
         trail: finding.trail,
-        remedy: finding.remedy,
+        variable_use: finding.variable_use,
+        gap: finding.gap,
         mentioned_options: finding
             .options
             .into_iter()

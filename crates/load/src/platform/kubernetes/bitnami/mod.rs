@@ -139,6 +139,7 @@ fn release(install: &Install) -> BitnamiRelease {
         files: install.files.clone(),
         place: install.version.as_ref().map_or(install.place, Text::span),
         is_unnamed: install.name.is_none() || install.namespace.is_none(),
+        is_by_hand: install.is_by_hand,
         versions,
         parent_key: install.parent_key.clone(),
         values,

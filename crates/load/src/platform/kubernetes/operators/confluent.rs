@@ -168,7 +168,11 @@ impl<'r, 'm> Set<'r, 'm> {
             cluster_id: spec.text("clusterID"),
             is_paused: self.found.annotation("platform.confluent.io/block-reconcile").as_str() == "true",
             settings: self.settings(ordinal, quorum),
-            incomplete: Some(gap(name.span(), "Confluent's operator adds its own defaults")),
+            incomplete: Some(Gap::new(
+                name.span(),
+                GapCause::Elsewhere,
+                "Confluent's operator adds its own defaults",
+            )),
             release,
         }
     }

@@ -13,7 +13,6 @@ use model::{
     Workload,
 };
 use reading::budget::{Limit, beyond};
-use reading::container::Gap;
 use reading::text::HOLE;
 
 /// A larger pool gets one node, which stands for all of its pods.

@@ -21,7 +21,6 @@ use super::objects::Object;
 use crate::shared::prelude::*;
 use members::Members;
 use model::DeploymentRef;
-use reading::container::Gap;
 use resource::Found;
 
 /// Adds the nodes, topics and clients of all resources. Each group comes with its deployment.

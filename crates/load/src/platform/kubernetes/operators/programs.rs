@@ -183,7 +183,8 @@ fn add_client(found: &Found<'_>, name: String, side: Side, model: &mut Model) {
         client.kind = ClientKind::Consumer;
     }
     if !found.is_final() {
-        client.incomplete = Some(gap(found.name.span(), "a template or a patch may change it"));
+        client.incomplete =
+            Some(Gap::new(found.name.span(), GapCause::Elsewhere, "a template or a patch may change it"));
     }
     model.clients.push(client);
 

@@ -158,7 +158,10 @@ impl<'c> Maker<'c> {
     fn stand_in(&self, why: &str) -> Pod {
         let mut settings = Settings::at(self.cluster.name.span());
         ["node.id", "process.roles", "listeners"].into_iter().for_each(|key| settings.make_unknown(key));
-        Pod { incomplete: Some(gap(self.cluster.name.span(), why)), ..self.with_config(settings) }
+        Pod {
+            incomplete: Some(Gap::new(self.cluster.name.span(), GapCause::Elsewhere, why)),
+            ..self.with_config(settings)
+        }
     }
 
     fn with_config(&self, mut settings: Settings) -> Pod {
@@ -195,7 +198,7 @@ impl<'c> Maker<'c> {
             cluster_id: None,
             is_paused: self.found.annotation("strimzi.io/pause-reconciliation").as_str() == "true",
             settings,
-            incomplete: why.map(|why| gap(cluster.name.span(), why)),
+            incomplete: why.map(|why| Gap::new(cluster.name.span(), GapCause::Elsewhere, why)),
             release: self.release.clone(),
         }
     }
