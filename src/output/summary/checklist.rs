@@ -141,8 +141,11 @@ impl Writer<'_, '_> {
             return None;
         }
 
-        let needless =
-            Vec::from_iter(standing.checks().filter(|answer| answer.status == Status::NotApplicable));
+        // The message sizes do not apply for another reason: no producer has a limit.
+        let is_needless = |answer: &&Answer| {
+            answer.status == Status::NotApplicable && answer.check != FoundingCheck::MessageSizes
+        };
+        let needless = Vec::from_iter(standing.checks().filter(is_needless));
         let lead = match (needless.as_slice(), forecast.operator) {
             ([], _) => return None,
             ([only], _) => return Some(self.check(only)),

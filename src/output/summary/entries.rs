@@ -51,7 +51,7 @@ pub(super) fn of(ids: &[GapId], gaps: &Gaps<'_>, views: &Views<'_>, lists_all_pl
     };
 
     let by_kind = grouped(all, |one, other| one.kind.is_like(&other.kind));
-    let entries = by_kind.into_iter().filter_map(|alike| entry(alike, shared, views, lists_all_places));
+    let entries = by_kind.into_iter().filter_map(|alike| entry(alike, gaps, shared, views, lists_all_places));
 
     // One action often closes several kinds, which then stand together.
     let mut by_action = grouped(entries, |one, other| one.action == other.action && one.line == other.line);
@@ -77,6 +77,7 @@ fn grouped<T>(items: impl IntoIterator<Item = T>, are_alike: fn(&T, &T) -> bool)
 
 fn entry(
     mut alike: Vec<&Gap>,
+    gaps: &Gaps<'_>,
     shared: GapSites<'_>,
     views: &Views<'_>,
     lists_all_places: bool,
@@ -84,12 +85,7 @@ fn entry(
     alike.order_by_key(|gap| (views.sources.name(gap.place.file), gap.place.start));
     let first = alike.first()?;
     let files = distinct(alike.iter().map(|gap| views.name(gap.place).into_owned()));
-    let mut names = Vec::new();
-    for gap in &alike {
-        let is_harmless = |name: &&String| views.said_of(name, Some(gap.place)) == **name;
-        names.extend(gap.kind.names().iter().filter(is_harmless).cloned());
-    }
-    let (names, placeholder) = (distinct(names), placeholder_in_line(first.place, views));
+    let (names, placeholder) = (names_of(&alike, gaps, views), placeholder_in_line(first.place, views));
     let sites = GapSites { files: &files, names: &names, placeholder: placeholder.as_deref(), ..shared };
     let wording = first.kind.wording(&sites);
 
@@ -109,6 +105,19 @@ fn entry(
         action: shown(&wording.action),
         line: wording.line.as_deref().map(shown),
     })
+}
+
+/// The variables, files or images that gaps of one kind name, without those that may show a secret.
+fn names_of(alike: &[&Gap], gaps: &Gaps<'_>, views: &Views<'_>) -> Vec<String> {
+    let (mut names, mut files) = (Vec::new(), Vec::new());
+    for gap in alike {
+        let is_harmless = |name: &&String| views.said_of(name, Some(gap.place)) == **name;
+        names.extend(gap.kind.names().iter().filter(is_harmless).cloned());
+        files.extend(matches!(gap.kind, GapKind::UnsetVariables(_)).then_some(gap.place.file));
+    }
+    // With only the first variable of a file, the next run would ask for another.
+    names.extend(distinct(files).into_iter().flat_map(|file| gaps.variables_in(file)).cloned());
+    distinct(names)
 }
 
 /// Returns the first placeholder in the line of `place`, if it is only a name in braces. Anything more, such as a default, may be a

@@ -10,7 +10,7 @@ use engine::cluster::ClusterRef;
 use engine::diagnostic::gap::GapKind;
 use engine::diagnostic::{Code, Diagnostic, VariableUse};
 use engine::report::{Cluster, Fate, FoundingCheck, Reason, Report, Status};
-use reading::hash::HashMap;
+use reading::hash::{HashMap, HashSet};
 use reading::sort::{Order as _, distinct};
 use reading::source::{FileId, Span, path};
 
@@ -221,17 +221,24 @@ impl<'r> Gaps<'r> {
         }
 
         let in_line = || self.variables_by_line.get(&line);
-        let mut names = match kind {
-            GapKind::UnsetVariables(names) => names.clone(),
+        let names = match kind {
             // As in `env_file: ${STAGE}.env`.
-            GapKind::SettingsElsewhere | GapKind::Placeholder(_) => in_line()?.clone(),
+            GapKind::SettingsElsewhere | GapKind::Placeholder(_) => in_line()?,
             // As in `command: ${START}`. A variable inside a script is not what keeps it from being followed.
-            GapKind::StartScript if self.report.sources.text(place).starts_with('$') => in_line()?.clone(),
+            GapKind::StartScript if self.report.sources.text(place).starts_with('$') => in_line()?,
             _ => return None,
         };
-        // With only the first variable of a file, the next run would ask for another.
-        names.extend(self.variables_by_file.get(&place.file).into_iter().flatten().cloned());
-        Some(GapKind::UnsetVariables(distinct(names)))
+        Some(GapKind::UnsetVariables(names.clone()))
+    }
+
+    /// The unset variables in `file` on which a setting depends.
+    pub(super) fn variables_in(&self, file: FileId) -> &[String] {
+        self.variables_by_file.get(&file).map_or(&[], Vec::as_slice)
+    }
+
+    /// The files that have the gaps with these `ids`.
+    pub(super) fn files<'i>(&self, ids: impl IntoIterator<Item = &'i GapId>) -> HashSet<FileId> {
+        ids.into_iter().filter_map(|id| Some(self.get(*id)?.place.file)).collect()
     }
 
     /// Where to save the files of the running nodes of a `cluster`, or of those that no file defines.

@@ -10,10 +10,12 @@ use super::{Checklist, Depth, Grade, Reader, Row};
 use crate::names::ClusterNames;
 use crate::output::full::sections::{Fault, Section, by_cluster, sections};
 use crate::output::{Views, count, list, plain};
+use engine::cluster::ClusterRef;
 use engine::diagnostic::Severity;
 use engine::report::Report;
+use engine::rules::save_state::quoted;
 use reading::by_name;
-use reading::hash::HashSet;
+use reading::hash::{HashMap, HashSet};
 use reading::sort::{Order as _, distinct};
 use reading::source::path;
 
@@ -39,44 +41,21 @@ impl<'r> Summary<'r> {
         let faults = by_cluster(&sections);
         let (views, mut gaps) = (Views::new(&report.sources), Gaps::of(report));
 
-        let mut ranking = Vec::new();
-        for (at, cluster) in report.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()) {
-            let own = faults.get(&Some(at)).map_or(&[][..], Vec::as_slice);
-            let standing = Standing::of(at, cluster, own, gaps.are_in(at));
-            let own_gaps = gaps.of_cluster(&standing);
-            ranking.push((standing, own_gaps));
-        }
-        ranking.order_by_key(|(standing, _)| (standing.is_test_data(), standing.grade, standing.verdict()));
-
-        let in_clusters = HashSet::from_iter(ranking.iter().flat_map(|(_, own)| &own.all).copied());
+        let ranking = rank(report, &faults, &mut gaps);
         let (real, test_data) =
             ranking.split_at(ranking.partition_point(|(standing, _)| !standing.is_test_data()));
-
-        let test_folders =
-            distinct(test_data.iter().filter_map(|(standing, _)| test_data_folder(standing, report)));
-        let is_test_data = |id: &GapId| {
-            let file = gaps.get(*id).map_or("", |gap| report.sources.name(gap.place.file));
-            test_folders.iter().any(|folder| path::is_below(file, folder))
-        };
-        let in_other_files =
-            Vec::from_iter(gaps.ids().filter(|id| !in_clusters.contains(id) && !is_test_data(id)));
+        let other_gaps = gaps_outside_clusters(report, &ranking, &gaps);
 
         let writer = Writer { report, reader, gaps: &gaps, views: &views };
         let (clusters, mut rest, entries) = match reader.depth {
-            Depth::Glance => writer.glance(real, &in_other_files),
-            _ => (writer.pages(&ranking), Vec::new(), writer.entries(&in_other_files)),
+            Depth::Glance => writer.glance(real, &other_gaps),
+            _ => (writer.pages(&ranking), Vec::new(), writer.entries(&other_gaps)),
         };
         rest.extend(outside_clusters(report, &sections));
         rest.extend(test_data_row(test_data, report).filter(|_| reader.depth == Depth::Glance));
 
-        let files_of = |ids: &mut dyn Iterator<Item = &GapId>| {
-            distinct(ids.filter_map(|id| Some(gaps.get(*id)?.place.file)))
-        };
-        let of_clusters = files_of(&mut in_clusters.iter());
-        let other_files = files_of(&mut in_other_files.iter())
-            .iter()
-            .filter(|file| of_clusters.binary_search(file).is_err())
-            .count();
+        let of_clusters = gaps.files(real.iter().flat_map(|(_, own)| &own.all));
+        let other_files = gaps.files(&other_gaps).difference(&of_clusters).count();
         let counts = Counts::of(sections.iter().flat_map(|section| &section.faults));
         let totals = Totals::of(report, counts, real, test_data, other_files);
         Summary { clusters, rest, entries, totals, sections }
@@ -85,6 +64,36 @@ impl<'r> Summary<'r> {
     pub(in crate::output) fn faults(&self) -> impl Iterator<Item = &Fault<'r>> {
         self.sections.iter().flat_map(|section| &section.faults)
     }
+}
+
+/// The clusters that have nodes: the worst first, and test data last.
+fn rank<'s>(
+    report: &'s Report,
+    faults: &'s HashMap<Option<ClusterRef>, Vec<Fault<'s>>>,
+    gaps: &mut Gaps<'_>,
+) -> Vec<Ranked<'s>> {
+    let mut ranking = Vec::new();
+    for (at, cluster) in report.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()) {
+        let own = faults.get(&Some(at)).map_or(&[][..], Vec::as_slice);
+        let standing = Standing::of(at, cluster, own, gaps.are_in(at));
+        let own_gaps = gaps.of_cluster(&standing);
+        ranking.push((standing, own_gaps));
+    }
+    ranking.order_by_key(|(standing, _)| (standing.is_test_data(), standing.grade, standing.verdict()));
+    ranking
+}
+
+/// The gaps that belong to none of the `clusters`, and are not in a folder of test data.
+fn gaps_outside_clusters(report: &Report, clusters: &[Ranked<'_>], gaps: &Gaps<'_>) -> Vec<GapId> {
+    let in_clusters = HashSet::from_iter(clusters.iter().flat_map(|(_, own)| &own.all));
+    let test_data = clusters.iter().filter(|(standing, _)| standing.is_test_data());
+    let test_folders =
+        HashSet::from_iter(test_data.filter_map(|(standing, _)| test_data_folder(standing, report)));
+    let is_test_data = |id: &GapId| {
+        let file = gaps.get(*id).map_or("", |gap| report.sources.name(gap.place.file));
+        path::folders_above(file).any(|folder| test_folders.contains(folder))
+    };
+    gaps.ids().filter(|id| !in_clusters.contains(id) && !is_test_data(id)).collect()
 }
 
 struct Writer<'w, 'r> {
@@ -171,7 +180,7 @@ fn test_data_row(clusters: &[Ranked<'_>], report: &Report) -> Option<Row> {
         return (!clusters.is_empty()).then(|| Row::new(Grade::Skipped, text));
     };
 
-    let folder = plain(test_data_folder(first, report)?);
+    let folder = plain(&quoted(test_data_folder(first, report)?)).into_owned();
     let (has, it) = if with_hints.len() == 1 {
         ("has", "it like a real cluster")
     } else {
