@@ -46,6 +46,8 @@ pub enum GapCause {
     Elsewhere,
     /// `include` or `extends` names a file outside the folder being checked.
     OutsideFolder,
+    /// The compose file at this path may include the project, but is outside the folder being checked.
+    UnreadIncluder(String),
     /// Compose files are beyond a limit on `include` or `extends`.
     TooManyFiles,
     /// A compose file is started in more ways than the budget allows.

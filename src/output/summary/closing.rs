@@ -38,8 +38,7 @@ pub fn closing(report: &Report, options: &Options, fixed: Option<usize>) -> Stri
 pub(crate) fn closing_after(run: Run, invocation: &Invocation, report: &Report, options: &Options) -> String {
     let printed = if options.hints { Severity::Info } else { Severity::Warning };
     let findings = if run.has_output_file { Findings::Elsewhere } else { Findings::Above };
-    let summary =
-        Summary::of(report, Reader { depth: Depth::Glance, findings, lists_all_places: options.hints });
+    let summary = Summary::of(report, Reader { depth: Depth::Glance, findings, sees_hints: options.hints });
     let (shown, hints): (Vec<_>, Vec<_>) =
         summary.faults().partition(|fault| fault.first.severity >= printed);
 

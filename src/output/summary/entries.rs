@@ -120,7 +120,7 @@ fn names_of(alike: &[&Gap], gaps: &Gaps<'_>, views: &Views<'_>) -> Vec<String> {
     distinct(names)
 }
 
-/// Returns the first placeholder in the line of `place`, if it is only a name in braces. Anything more, such as a default, may be a
+/// Returns the first placeholder in the line of `place`, if it is only a name in brackets. Anything more, such as a default, may be a
 /// secret.
 fn placeholder_in_line(place: Span, views: &Views<'_>) -> Option<String> {
     let place = views.sources.origin(place);
@@ -134,7 +134,7 @@ fn placeholder_in_line(place: Span, views: &Views<'_>) -> Option<String> {
 }
 
 fn first_placeholder(line: &str) -> Option<&str> {
-    [("{{", "}}"), ("${", "}")].into_iter().find_map(|(open, close)| {
+    [("{{", "}}"), ("${", "}"), ("<", ">")].into_iter().find_map(|(open, close)| {
         let rest = line.get(line.find(open)?..)?;
         let name = rest.get(open.len()..rest.find(close)?)?;
         let is_name = name.trim().chars().all(|sign| sign.is_ascii_alphanumeric() || "_.".contains(sign));
@@ -151,6 +151,7 @@ mod tests {
     fn only_a_bare_name_is_quoted() {
         assert_eq!(first_placeholder("node.id={{ kafka.node_id }} "), Some("{{ kafka.node_id }}"));
         assert_eq!(first_placeholder("id=${ID}"), Some("${ID}"));
+        assert_eq!(first_placeholder("voters=1@<IP>:9093"), Some("<IP>"));
         for line in ["a=${PASS:-hunter2}", "a={{ 'hunter2' }}", "a=ID", "a={{ open"] {
             assert_eq!(first_placeholder(line), None);
         }

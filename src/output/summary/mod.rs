@@ -55,13 +55,13 @@ pub(super) enum Findings {
 pub(super) struct Reader {
     pub(super) depth: Depth,
     pub(super) findings: Findings,
-    /// An entry has every place of its kind of gap, and not only the first.
-    pub(super) lists_all_places: bool,
+    /// The hints are printed too. An entry then has every place of its kind of gap, and not only the first.
+    pub(super) sees_hints: bool,
 }
 
 impl Reader {
     pub(super) fn new(depth: Depth, findings: Findings) -> Reader {
-        Reader { depth, findings, lists_all_places: false }
+        Reader { depth, findings, sees_hints: false }
     }
 }
 

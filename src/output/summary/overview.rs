@@ -140,7 +140,7 @@ impl Writer<'_, '_> {
     }
 
     fn entries(&self, ids: &[GapId]) -> Vec<Entry> {
-        entries::of(ids, self.gaps, self.views, self.reader.lists_all_places)
+        entries::of(ids, self.gaps, self.views, self.reader.sees_hints)
     }
 
     /// One row for `clusters` with the same mark.

@@ -71,6 +71,9 @@ impl<'p> Problems<'p, '_> {
                 continue;
             }
             rows.push(match finding {
+                Some(hint) if self.reader.sees_hints && self.reader.findings == Findings::Above => {
+                    Row { text: "see the finding above".to_owned(), ..self.sentence_row(hint) }
+                }
                 Some(hint) => self.sentence_row(hint),
                 None => self.ignored(&[obstacle.code], self.describe(obstacle), None),
             });

@@ -278,8 +278,9 @@ fn included_from_above(c: &mut Complaints) {
     c.equal("unread", &"none", &severity(&folder, "KL010", &["kafka"]).as_str());
     c.has(
         &words(&run::run(folder.path(), &["kafka"]).err),
-        &["cannot tell", "may include this file, was not read"],
+        &["cannot tell", "may include this file, was not read", "a folder that contains both files"],
     );
+    c.lacks(&words(&run::run(folder.path(), &["."]).err), &["was not read"]);
 }
 
 fn dropped_overlay(c: &mut Complaints) {

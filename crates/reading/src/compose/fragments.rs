@@ -395,5 +395,5 @@ fn unread_includer(lack: &Lack, file: &str) -> Problem {
         lack.message,
         ReadError::Outside
     );
-    Problem::NotSeen(Gap::new(lack.span, GapCause::Elsewhere, why))
+    Problem::NotSeen(Gap::new(lack.span, GapCause::UnreadIncluder(file.to_owned()), why))
 }

@@ -301,12 +301,12 @@ fn advice(complaints: &mut Complaints) {
     let unfilled = pipe(three_nodes(3).replace("k1:", "<IP>:").as_bytes(), &[]).err;
     complaints.has(
         &Vec::from_iter(unfilled.split_whitespace()).join(" "),
-        &["contains the placeholder `<IP>`", fill_in],
+        &["placeholders, such as `<IP>`", fill_in],
     );
     complaints
         .has(&pipe(three_nodes(3).as_bytes(), &[]).err, &["should form", "the nodes have ids 1, 2 and 3"]);
 
-    for (advice, added) in [add_files, "Format every node with the same id."]
+    for (advice, added) in [add_files, "Make sure that every node is formatted with the same id."]
         .into_iter()
         .zip([three_nodes(3), [1, 2, 3].map(meta).concat()])
     {

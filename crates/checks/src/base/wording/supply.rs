@@ -99,7 +99,7 @@ pub(crate) fn image_of_container(cx: &Context<'_>, container: Option<&Process>) 
     let is_literal = container
         .image
         .as_ref()
-        .is_some_and(|image| cx.sources.text(image.span()).contains(without_tag(name)));
+        .is_some_and(|image| image.slice().range(0..without_tag(name).len()).uses().next().is_none());
     match &cx.model.selection.unbuilt_dockerfile {
         Some(dockerfile)
             if is_literal
@@ -137,6 +137,7 @@ pub(crate) fn of_gap(gap: &Gap) -> GapKind {
         GapCause::UnreadEnvFile | GapCause::Elsewhere => GapKind::SettingsElsewhere,
         GapCause::UnreadEnvFrom => GapKind::UnreadEnvFrom,
         GapCause::OutsideFolder | GapCause::OutsideEnvFile => GapKind::OutsideFolder,
+        GapCause::UnreadIncluder(file) => GapKind::UnreadIncluder(file.clone()),
         GapCause::TooManyStarts => GapKind::TooManyStarts,
         GapCause::TooManyFiles | GapCause::OverLimit => GapKind::OverLimit(gap.why.clone()),
     }

@@ -140,7 +140,8 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
             let message = format!(
                 "this StatefulSet has more than {most} pods, so their ids and addresses were not checked"
             );
-            let kind = GapKind::OverLimit(message.clone());
+            let kind =
+                GapKind::OverLimit(format!("kraftlint checks the ids and addresses of at most {most} pods"));
             unread("replicas", &message, kind.clone()).help(checked).gap(kind)
         }
         Form::Inventory => unread(

@@ -50,6 +50,8 @@ pub enum GapKind {
     UnreadFile(String),
     /// A file is outside the folder being checked.
     OutsideFolder,
+    /// The compose file at this path may include the project, but is outside the folder being checked.
+    UnreadIncluder(String),
 
     /// The image, with its name if that is known, configures Kafka in an unknown way.
     UnknownImage(Option<String>),

@@ -176,6 +176,11 @@ impl GapKind {
                 "this leads to a file outside the checked folder, which kraftlint does not open.",
                 "Run kraftlint on a folder that contains both files.",
             ),
+            GapKind::UnreadIncluder(file) => words(
+                "file outside the folder",
+                format!("{file}, which may include this file, was not read."),
+                "Run kraftlint on a folder that contains both files.",
+            ),
 
             GapKind::UnknownImage(_) => words("unknown image", unknown_image(sites.names), save()),
             GapKind::ImageWithDockerfile { image, dockerfile } => words(
