@@ -14,13 +14,13 @@ use std::hint::black_box;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use engine::diagnostic::mask::mask_lines;
-use engine::diagnostic::{Code, Diagnostic};
-use engine::report::Report;
-use engine::settings::Settings;
 use kraftlint::output::{self, Format, Options};
-use reading::source::{Content, FileId, MemoryFiles, Span};
-use reading::yaml;
+use kraftlint_checks::diagnostic::mask::mask_lines;
+use kraftlint_checks::diagnostic::{Code, Diagnostic};
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::source::{Content, FileId, MemoryFiles, Span};
+use kraftlint_reading::yaml;
 
 /// The same as in the program.
 #[global_allocator]
@@ -181,5 +181,7 @@ fn files_below(folder: &Path) -> impl Iterator<Item = PathBuf> {
 }
 
 fn lint_in_time(files: &MemoryFiles) -> Result<(), String> {
-    within(FOR_FOLDER, "the folder", || drop(engine::lint(files, &[".".to_owned()], &Settings::new())))
+    within(FOR_FOLDER, "the folder", || {
+        drop(kraftlint_engine::lint(files, &[".".to_owned()], &Settings::new()))
+    })
 }

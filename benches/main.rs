@@ -51,9 +51,9 @@ use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 use std::{env, io, mem};
 
-use reading::compose::{self, Options};
-use reading::source::{DiskFiles, Files as _, Role, Sources};
-use reading::yaml;
+use kraftlint_reading::compose::{self, Options};
+use kraftlint_reading::source::{DiskFiles, Files as _, Role, Sources};
+use kraftlint_reading::yaml;
 use wait4::Wait4 as _;
 
 /// The same as in the program.

@@ -5,7 +5,7 @@ use std::io::{self, BufWriter, Write};
 use std::path::Path;
 
 use crate::growth::Folder;
-use engine::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::kafka::catalog::{self, Scope};
 
 const TOPICS_PER_BROKER: usize = 200;
 const PARTITIONS: usize = 10;

@@ -1,6 +1,6 @@
 //! How much does a verdict cost? `cargo bench --bench verdict` prints a table.
 //!
-//! A verdict is a call of `rules::check` in this process, on nodes that were read before: all rules, then the
+//! A verdict is a call of `kraftlint_checks::examine` in this process, on nodes that were read before: all rules, then the
 //! result for each release. Each node is a property file in its own folder, and so its own cluster; all are
 //! checked at once, and the time is divided by their number. Reading, parsing, grouping and printing are
 //! excluded, but rules about files and clusters are included, so this covers more than Kafka's own checks. Time
@@ -15,11 +15,10 @@ use std::error::Error;
 use std::hint::black_box;
 use std::time::{Duration, Instant};
 
-use engine::cluster;
-use engine::kafka::version::VersionSet;
-use engine::rules;
-use engine::settings::Settings;
-use reading::source::MemoryFiles;
+use kraftlint_checks::settings::Settings;
+use kraftlint_engine::loading;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_reading::source::MemoryFiles;
 
 /// The same as in the program.
 #[global_allocator]
@@ -106,12 +105,12 @@ fn microseconds(node: &str, releases: VersionSet) -> Outcome<f64> {
     let roots = [".".to_owned()];
     let mut least = Duration::MAX;
     for _ in 0..RUNS {
-        let loaded = cluster::load(&files, &roots, &settings);
+        let loaded = loading::load(&files, &roots, &settings);
         if loaded.clusters.len() != NODES as usize {
             return Err(format!("{} clusters of {NODES} nodes", loaded.clusters.len()).into());
         }
         let start = Instant::now();
-        let report = rules::examine(loaded, &settings);
+        let report = kraftlint_checks::examine(loaded, &settings);
         least = least.min(start.elapsed());
         black_box(report);
     }

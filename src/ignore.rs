@@ -7,15 +7,15 @@ use std::collections::BTreeMap;
 
 use crate::fix;
 use crate::input::Input;
-use engine::cluster::Model;
-use engine::diagnostic::{Code, Diagnostic, Edit};
-use engine::report::Report;
-use reading::by_name;
-use reading::comment_signs::{is_hcl, lines_covered};
-use reading::comments::{directive, template};
-use reading::hash::{HashMap, HashSet};
-use reading::sort::{Order as _, distinct};
-use reading::source::{File, FileId, Files, Overlay, Role, Sources, Span, role_of};
+use kraftlint_checks::diagnostic::{Code, Diagnostic, Edit};
+use kraftlint_checks::report::Report;
+use kraftlint_model::Model;
+use kraftlint_reading::by_name;
+use kraftlint_reading::comment_signs::{is_hcl, lines_covered};
+use kraftlint_reading::comments::{directive, template};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::source::{File, FileId, Files, Overlay, Role, Sources, Span, role_of};
 
 /// The comments for all findings of a report.
 pub(crate) struct Comments {
@@ -245,7 +245,7 @@ impl<'r> Writer<'r> {
                 true => template::line_above(file, at, words.trim_end())?,
                 false => format!("{indent}{comment}"),
             };
-            Some((at, engine::fixes::with_line_ends_of(file, &format!("{line}\n"))))
+            Some((at, kraftlint_engine::fixes::with_line_ends_of(file, &format!("{line}\n"))))
         };
 
         let (start, text) = line(file, group.line);

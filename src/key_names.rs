@@ -1,9 +1,9 @@
 //! Resolves the name by which a user asks for a Kafka setting: the key itself, or an image's environment variable for it.
 
 use crate::output::key;
-use engine::image::{Family, of_family, style};
-use engine::kafka::catalog::{self, ChangeKind, Scope};
-use engine::kafka::version::VersionSet;
+use kraftlint_knowledge::image::{Family, of_family, style};
+use kraftlint_knowledge::kafka::catalog::{self, ChangeKind, Scope};
+use kraftlint_knowledge::kafka::version::VersionSet;
 
 /// The key that `name` means: itself, or what an image makes of it as a variable.
 pub(crate) fn one_key(name: &str) -> Option<String> {

@@ -8,7 +8,7 @@ use source::Files;
 ///
 /// It reads only through `files`, prints nothing and never fails: invalid input leads to findings.
 pub fn lint(files: &dyn Files, roots: &[String], settings: &Settings) -> Report {
-    let (report, model) = engine::lint(files, roots, settings);
+    let (report, model) = kraftlint_engine::lint(files, roots, settings);
     Report { model: Some(Box::new(model)), ..report }
 }
 
@@ -17,7 +17,7 @@ pub fn lint(files: &dyn Files, roots: &[String], settings: &Settings) -> Report 
 /// [`lint`] reads through [`Files`]: [`DiskFiles`](source::DiskFiles), [`MemoryFiles`](source::MemoryFiles), or your own. The report
 /// keeps what was read as [`Sources`](source::Sources), which turns a [`Span`](source::Span) into a file, a line and a column.
 pub mod source {
-    pub use reading::source::{
+    pub use kraftlint_reading::source::{
         Candidate, DiskFiles, File, FileId, Files, Glob, Kind, MemoryFiles, ReadError, Role, Sources, Span,
     };
 }
@@ -27,9 +27,9 @@ pub mod source {
 /// Start with [`Settings::new`] and change its fields. [`Choice`](settings::Choice) selects rules, and [`Detail`](settings::Detail) says
 /// how much the report tells about each node.
 pub mod settings {
-    pub use engine::path_base::PathBase;
-    pub use engine::policy::{Demand, Policy};
-    pub use engine::settings::{
+    pub use kraftlint_checks::path_base::PathBase;
+    pub use kraftlint_checks::policy::{Demand, Policy};
+    pub use kraftlint_checks::settings::{
         Call, Choice, ClusterGroup, Detail, Ignore, Job, Pattern, Release, Renderer, Selection, Settings,
         SettingsFile,
     };
@@ -37,25 +37,25 @@ pub mod settings {
 
 /// Which Compose projects to read, for [`Settings::compose`].
 pub mod compose {
-    pub use reading::compose::{Options, ProjectFiles};
+    pub use kraftlint_reading::compose::{Options, ProjectFiles};
 }
 
 /// The families of Kafka images, for [`Settings::images`].
 pub mod image {
-    pub use engine::image::Family;
+    pub use kraftlint_knowledge::image::Family;
 }
 
 /// Facts about Kafka.
 pub mod kafka {
     /// The roles of a node, for a [`Policy`](crate::settings::Policy).
     pub mod role {
-        pub use engine::kafka::role::Roles;
+        pub use kraftlint_knowledge::kafka::role::Roles;
     }
 
     /// Kafka's releases, for [`Settings::kafka_version`](crate::settings::Settings::kafka_version) and
     /// [`upgrade::compare`](crate::upgrade::compare).
     pub mod version {
-        pub use engine::kafka::version::VersionSet;
+        pub use kraftlint_knowledge::kafka::version::VersionSet;
     }
 }
 
@@ -64,11 +64,11 @@ pub mod kafka {
 /// A [`Report`] has the findings, the files that they point into, and each [`Cluster`](report::Cluster) with its nodes and clients.
 /// [`output`](crate::output) writes it.
 pub mod report {
-    pub use engine::file_note::FileNote;
-    pub use engine::report::{
+    pub use kraftlint_checks::report::{
         Answer, Client, Cluster, Config, Connection, Evidence, Formation, Forms, FoundingCheck, MayFail,
         Node, Obstacle, Report, Setting, Status, Suppressed, Tolerance, Tool, Verdict,
     };
+    pub use kraftlint_model::file_note::FileNote;
 }
 
 /// The findings of rules.
@@ -76,7 +76,7 @@ pub mod report {
 /// A [`Diagnostic`](diagnostic::Diagnostic) has the [`Code`](diagnostic::Code) of its rule, a [`Severity`](diagnostic::Severity), and a
 /// [`Label`](diagnostic::Label) for each place that it shows. [`fix`](crate::fix) applies its fixes.
 pub mod diagnostic {
-    pub use engine::diagnostic::{
+    pub use kraftlint_checks::diagnostic::{
         Code, Diagnostic, Edit, Effect, Fix, HelpPart, Label, Meta, RefusedBy, Safety, Severity,
     };
 }

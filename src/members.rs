@@ -4,11 +4,11 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use crate::names::Names;
-use engine::cluster::{ClusterRef, Table};
-use engine::diagnostic::{Code, Diagnostic, RefusedBy};
-use engine::report::Report;
-use reading::hash::{HashMap, HashSet};
-use reading::source::Span;
+use kraftlint_checks::diagnostic::{Code, Diagnostic, RefusedBy};
+use kraftlint_checks::report::Report;
+use kraftlint_model::{ClusterRef, Table};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::Span;
 
 /// Who belongs to which cluster.
 pub(crate) struct Members<'r> {

@@ -5,12 +5,12 @@
 
 use std::cell::OnceCell;
 
-use engine::diagnostic::{Diagnostic, real_name};
-use engine::mention::{Mention, renamed};
-use engine::report::{Client, Cluster, Node, Report};
-use reading::compose;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Span, path};
+use kraftlint_checks::diagnostic::{Diagnostic, real_name};
+use kraftlint_checks::report::{Client, Cluster, Node, Report};
+use kraftlint_model::mention::{Mention, renamed};
+use kraftlint_reading::compose;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{FileId, Span, path};
 
 /// What a cluster is called in a report if its nodes share no folder.
 const UNNAMED: &str = "cluster";
@@ -117,7 +117,7 @@ impl<'r> ClusterNames<'r> {
         let nodes = match names.as_slice() {
             [first, _, .., last] if are_numbered => format!("{first} to {last}"),
             [first, more @ ..] if more.len() > 2 => format!("{first} and {} more nodes", more.len()),
-            all => engine::rules::join_names(all),
+            all => kraftlint_checks::join_names(all),
         };
         Some(format!("{nodes} in {file}"))
     }

@@ -1,6 +1,6 @@
 //! The explanation of each rule, as Markdown. [`Code::meta`] has its name, summary and severity.
 
-use engine::diagnostic::Code;
+use kraftlint_checks::diagnostic::Code;
 
 /// By code. They are here, and not with the checks, so that a change to a page compiles little.
 const PAGES: &[&str] = include!(concat!(env!("OUT_DIR"), "/pages.rs"));

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use reading::source::{Role, fs, path, role_of};
+use kraftlint_reading::source::{Role, fs, path, role_of};
 
 pub(crate) fn working_directory() -> Option<PathBuf> {
     fs::canonicalize(".").ok()

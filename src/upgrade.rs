@@ -4,21 +4,19 @@
 //!
 //! The rules check the keys and values. The effect of a new default is in `crates/knowledge/catalog/key-changes.tsv`.
 
-use reading::hash::{HashMap, HashSet};
+use kraftlint_reading::hash::{HashMap, HashSet};
 
-use engine::cluster::{self, Lookup, Model};
-use engine::diagnostic::About;
-use engine::diagnostic::{self, Code, Diagnostic, Effect, Severity};
-use engine::homes;
-use engine::kafka::catalog::{self, ChangeKind, DefaultValue, KeyChange, Scope};
-use engine::kafka::cluster_id;
-use engine::kafka::cluster_id::{IdSource, IdValue};
-use engine::kafka::version::{Parts, VersionSet};
-use engine::lint;
-use engine::report::{Report, Suppressed};
-use engine::settings::Settings;
-use reading::sort::Order as _;
-use reading::source::Files;
+use kraftlint_checks::diagnostic::{self, About, Code, Diagnostic, Effect, Severity};
+use kraftlint_checks::report::{Report, Suppressed};
+use kraftlint_checks::settings::Settings;
+use kraftlint_engine::lint;
+use kraftlint_knowledge::kafka::catalog::{self, ChangeKind, DefaultValue, KeyChange, Scope};
+use kraftlint_knowledge::kafka::cluster_id;
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
+use kraftlint_knowledge::kafka::version::{Parts, VersionSet};
+use kraftlint_model::{Lookup, Model, homes};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::Files;
 
 /// The changes.
 #[derive(Debug)]
@@ -162,13 +160,13 @@ fn nodes(
 /// The nodes whose disks would be refused: up to 3.6, Kafka stores a hand-made cluster id with another last letter.
 fn stored_ids(before: &Model, (report, after): (&Report, &Model), settings: &Settings) -> Vec<Diagnostic> {
     let old = cluster_id::checking_releases();
-    let keeps_data = |node: &cluster::Node| {
+    let keeps_data = |node: &kraftlint_model::Node| {
         node.process.and_then(|at| before.process(at)).is_none_or(|s| !s.mounts.is_empty())
     };
     let formatted =
         before.nodes.iter().filter(|node| node.is_kraft() && node.versions.within(old) && keeps_data(node));
     let formatted: HashSet<&str> = formatted.map(|node| node.name.as_str()).collect();
-    let refusal = |node: &cluster::Node| {
+    let refusal = |node: &kraftlint_model::Node| {
         // A container formats at each start. Elsewhere, the server runs on with the id on its disk.
         let id = node.cluster_ids.iter().find(|id| id.source != IdSource::Meta && node.process.is_some())?;
         let IdValue::Known(text) = &id.value else { return None };
@@ -183,7 +181,7 @@ fn stored_ids(before: &Model, (report, after): (&Report, &Model), settings: &Set
     let upgraded =
         after.nodes.iter().filter(|node| formatted.contains(node.name.as_str()) && !node.versions.meets(old));
     let is_wanted =
-        |node: &&cluster::Node| settings.at(homes::of_node(&report.sources, node)).wants(Code::KL132);
+        |node: &&kraftlint_model::Node| settings.at(homes::of_node(&report.sources, node)).wants(Code::KL132);
     upgraded.filter(is_wanted).filter_map(refusal).collect()
 }
 
@@ -270,7 +268,8 @@ const OF_BROKERS: [&str; 6] =
     ["group.", "log.message.", "num.recovery.", "offsets.", "share.", "transaction."];
 
 fn defaults(before: &Model, after: &Model, nodes: &[Node]) -> Vec<NewDefault> {
-    let then: HashMap<&str, &cluster::Node> = after.nodes.iter().map(|n| (n.name.as_str(), n)).collect();
+    let then: HashMap<&str, &kraftlint_model::Node> =
+        after.nodes.iter().map(|n| (n.name.as_str(), n)).collect();
     let mut changed: Vec<NewDefault> = Vec::new();
     for node in &before.nodes {
         let wanted = nodes.iter().any(|n| n.name == node.name && !n.is_newer);
@@ -293,7 +292,10 @@ fn defaults(before: &Model, after: &Model, nodes: &[Node]) -> Vec<NewDefault> {
 }
 
 /// The defaults that differ between the releases of `node` and `then`, for the keys that it reads and neither sets.
-pub(crate) fn new_defaults(node: &cluster::Node, then: &cluster::Node) -> impl Iterator<Item = NewDefault> {
+pub(crate) fn new_defaults(
+    node: &kraftlint_model::Node,
+    then: &kraftlint_model::Node,
+) -> impl Iterator<Item = NewDefault> {
     let tiered = node.lookup(TIERED_SWITCH).known().is_some_and(|on| on.eq_ignore_ascii_case("true"));
     let only_controls = node.roles().is_some_and(|r| r.controller && !r.broker);
     catalog::keys(Scope::Server).filter_map(move |key| {
@@ -329,7 +331,7 @@ fn is_public(key: &str, versions: VersionSet) -> bool {
 }
 
 /// The node's default for a key; `None` if the node sets the key or may set it.
-fn default(node: &cluster::Node, key: &str) -> Option<Option<&'static str>> {
+fn default(node: &kraftlint_model::Node, key: &str) -> Option<Option<&'static str>> {
     match node.lookup(key) {
         Lookup::Default(value) => Some(Some(value)),
         Lookup::Unset => Some(None),
@@ -359,12 +361,12 @@ fn notes(nodes: &[Node], to: VersionSet) -> Vec<String> {
     if !untold.is_empty() {
         notes.push(format!(
             "The release of {} is unknown. Add --kafka-version to list new defaults too.",
-            engine::rules::join_names(&untold)
+            kraftlint_checks::join_names(&untold)
         ));
     }
     let newer: Vec<&str> = nodes.iter().filter(|n| n.is_newer).map(|n| n.name.as_str()).collect();
     if !newer.is_empty() {
-        notes.push(format!("Not compared, because already newer: {}.", engine::rules::join_names(&newer)));
+        notes.push(format!("Not compared, because already newer: {}.", kraftlint_checks::join_names(&newer)));
     }
     if is_too_far(nodes, to) {
         notes.push(

@@ -7,10 +7,9 @@ use super::{Failure, note};
 use crate::ignore::{self, Comments};
 use crate::input::Input;
 use crate::{fix, output};
-use engine::diagnostic::Edit;
-use engine::report::Report;
-use reading::source::Content;
-use reading::source::{FileId, Files as _, ReadError};
+use kraftlint_checks::diagnostic::Edit;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::{Content, FileId, Files as _, ReadError};
 
 /// Writes the comments, then reads everything again.
 pub(super) fn run(report: Report, input: &Input, reason: &str) -> Result<Report, Failure> {

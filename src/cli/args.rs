@@ -6,8 +6,8 @@ use std::io;
 use clap::{Args as ClapArgs, Parser, Subcommand, ValueEnum};
 
 use crate::output::Format;
-use engine::diagnostic::Severity;
-use reading::source::native;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_reading::source::native;
 
 /// What ruff calls `--format`.
 const RUFFS_FORMAT: &str = "output-format";

@@ -9,9 +9,9 @@ use crate::input::{Input, baseline};
 use crate::invocation::{Purpose, typed_path};
 use crate::output::plain;
 use crate::output::text::{Audience, tame};
-use engine::diagnostic::{self, Baseline};
-use engine::path_base::PathBase;
-use engine::rules::join_names;
+use kraftlint_checks::diagnostic::{self, Baseline};
+use kraftlint_checks::join_names;
+use kraftlint_checks::path_base::PathBase;
 
 /// The default file.
 const NAME: &str = "kraftlint-baseline.json";
@@ -47,7 +47,7 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
     let folders: Vec<String> = input
         .roots
         .iter()
-        .map(|root| base.path(&reading::source::path::normalise(root)).into_owned())
+        .map(|root| base.path(&kraftlint_reading::source::path::normalise(root)).into_owned())
         .collect();
     let mut after = before.pruned(&found, &folders);
     if !matches!(command, BaselineCommand::Prune(_)) {
@@ -72,7 +72,7 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
 /// If settings further up name this file, its paths are relative to them. Otherwise the entries of other folders would be lost.
 fn outer_base<'i>(input: &'i Input, written: &str) -> Option<&'i PathBase> {
     let own = &input.settings.path_base;
-    let whole = |name: &str| reading::source::path::join(&own.working_directory, name);
+    let whole = |name: &str| kraftlint_reading::source::path::join(&own.working_directory, name);
     let mut outer = input.settings.run.folders.values().iter().filter(|folder| folder.is_outer);
     let owner = outer.rfind(|folder| folder.baseline_file.as_deref().map(whole) == Some(whole(written)))?;
     Some(&owner.settings.path_base)

@@ -10,11 +10,11 @@ use crate::input::{Input, baseline, node_files};
 use crate::invocation::{Command, Purpose};
 use crate::output::plan;
 use crate::plan::{Cluster, Plan, Verdict};
-use engine::diagnostic::{Diagnostic, Severity};
-use engine::homes;
-use engine::nested::Owners;
-use engine::rules::Revision;
-use engine::settings::{Detail, Settings};
+use kraftlint_checks::Revision;
+use kraftlint_checks::diagnostic::{Diagnostic, Severity};
+use kraftlint_checks::nested::Owners;
+use kraftlint_checks::settings::{Detail, Settings};
+use kraftlint_model::homes;
 
 /// Enough digits of a commit's hash for the largest repositories.
 const HASH_DIGITS: usize = 12;

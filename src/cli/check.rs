@@ -17,12 +17,12 @@ use crate::fix::{
 };
 use crate::input::{FixUse, Input, baseline};
 use crate::output::{self, Format, Options};
-use engine::cluster::Model;
-use engine::diagnostic::{Diagnostic, Severity};
-use engine::nested::Owners;
-use engine::report::Report;
-use engine::rules::rollout::is_harmless_repair;
-use engine::settings::{Detail, Settings};
+use kraftlint_checks::diagnostic::{Diagnostic, Severity};
+use kraftlint_checks::nested::Owners;
+use kraftlint_checks::report::Report;
+use kraftlint_checks::rollout::is_harmless_repair;
+use kraftlint_checks::settings::{Detail, Settings};
+use kraftlint_model::Model;
 
 /// Columns of a reader whose screen is not known.
 const WIDTH: usize = 100;
@@ -296,7 +296,7 @@ pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
         note(&output::not_checked(report, &for_standard_error(Color::Never)));
         return Outcome::NothingFound;
     }
-    let is_yaml = |root: &String| reading::by_name::is_yaml(root);
+    let is_yaml = |root: &String| kraftlint_reading::by_name::is_yaml(root);
     let why = match report.files.as_slice() {
         _ if place == "changes" || place == "state" => {
             let command = input.invocation.with_paths(&[]).command(&[&place]);

@@ -7,7 +7,7 @@ use super::write::{self, Change};
 use super::{Failure, Outcome, note};
 use crate::example::THREE_HOSTS;
 use crate::invocation::Invocation;
-use reading::source::path;
+use kraftlint_reading::source::path;
 
 pub(super) fn run(args: &Example) -> Result<Outcome, Failure> {
     let folder = path::normalise(&args.folder);

@@ -8,12 +8,12 @@ use super::logs::{self, Log};
 use super::{Failure, Outcome, print, quick_check, read, stdin};
 use crate::key_names::one_key;
 use crate::output::{cluster_id, key, plain, rules};
-use engine::diagnostic::code::META;
-use engine::diagnostic::{Code, mask};
-use engine::image::{style, variable};
-use engine::kafka::catalog;
-use engine::kafka::version::VersionSet;
-use engine::settings::Detail;
+use kraftlint_checks::diagnostic::code::META;
+use kraftlint_checks::diagnostic::{Code, mask};
+use kraftlint_checks::settings::Detail;
+use kraftlint_knowledge::image::{style, variable};
+use kraftlint_knowledge::kafka::catalog;
+use kraftlint_knowledge::kafka::version::VersionSet;
 
 /// How many keys are suggested for an unknown one.
 const SUGGESTIONS: usize = 3;

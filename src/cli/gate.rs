@@ -1,12 +1,12 @@
 //! Which unsafe changes `fail-on` can let pass, and the note that says so, so that nobody switches the gate off by accident.
 
 use crate::input::Input;
-use engine::cluster::Model;
-use engine::diagnostic::{Code, Diagnostic, Effect, Severity};
-use engine::nested::Owners;
-use engine::report::Report;
-use engine::rules::rollout::is_harmless_repair;
-use engine::settings::Settings;
+use kraftlint_checks::diagnostic::{Code, Diagnostic, Effect, Severity};
+use kraftlint_checks::nested::Owners;
+use kraftlint_checks::report::Report;
+use kraftlint_checks::rollout::is_harmless_repair;
+use kraftlint_checks::settings::Settings;
+use kraftlint_model::Model;
 
 /// Whether the finding reports a change that loses data. Such a warning fails the run unless `fail-on` is `never`.
 pub(super) fn loses_data(finding: &Diagnostic) -> bool {

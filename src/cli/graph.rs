@@ -5,7 +5,7 @@ use super::check::nothing_found;
 use super::write::{self, Change};
 use super::{Failure, Outcome, file_ending, note, overwrite, print, read};
 use crate::output::{picture, plain};
-use engine::settings::Detail;
+use kraftlint_checks::settings::Detail;
 
 pub(super) fn run(args: &Graph) -> Result<Outcome, Failure> {
     let mut input = read::input(&args.reading, &RuleArgs::default())?;

@@ -2,7 +2,7 @@
 
 use super::Failure;
 use crate::input::first_folder;
-use reading::source::{Untracked, newer_commit_of_main, start_of_range, untracked_around};
+use kraftlint_reading::source::{Untracked, newer_commit_of_main, start_of_range, untracked_around};
 
 /// The files that the commit will not have.
 pub(super) fn untracked(roots: &[String]) -> Result<Untracked, Failure> {

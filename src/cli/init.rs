@@ -2,7 +2,7 @@
 //!
 //! Prose starts with `# `, a setting with `#` alone.
 
-use reading::by_name;
+use kraftlint_reading::by_name;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -13,11 +13,11 @@ use crate::config::{NAME, NAMES, find};
 use crate::names::ClusterNames;
 use crate::output;
 use crate::paths::folder_of;
-use engine::diagnostic::Code;
-use engine::kafka::version::Release;
-use engine::report::{Cluster, Report};
-use reading::sort::{Groups, Order as _};
-use reading::source::path;
+use kraftlint_checks::diagnostic::Code;
+use kraftlint_checks::report::{Cluster, Report};
+use kraftlint_knowledge::kafka::version::Release;
+use kraftlint_reading::sort::{Groups, Order as _};
+use kraftlint_reading::source::path;
 
 pub(super) fn run(args: &Init) -> Result<Outcome, Failure> {
     let target = path::join(&args.folder, NAME);

@@ -15,13 +15,13 @@ use crate::output::log::ReadLimits;
 use crate::output::text::{Audience, tame};
 use crate::output::{self, Options, count, plain};
 use crate::paths::{is_named_like_log, may_be_log};
-use engine::diagnostic::{Baseline, Code, Diagnostic, Severity};
-use engine::report::Report;
-use engine::rules::log::{KnownLine, SizeLimits, faults_in};
-use engine::settings::Detail;
-use reading::hash::HashSet;
-use reading::sort::Order as _;
-use reading::source::{Filtered, path};
+use kraftlint_checks::diagnostic::{Baseline, Code, Diagnostic, Severity};
+use kraftlint_checks::log::{KnownLine, SizeLimits, faults_in};
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::Detail;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{Filtered, path};
 
 /// So many errors in the files are listed below a log that shows none.
 const MOST_ERRORS: usize = 5;
@@ -124,7 +124,7 @@ fn size_limits(input: &Input, report: &Report) -> SizeLimits {
     let disk = input.disk();
     let files =
         Filtered::new(&disk, |file| top_folder(file).is_none() || folders.contains(&top_folder(file)));
-    SizeLimits::of(engine::cluster::load(&files, &input.roots, &input.settings), &input.settings)
+    SizeLimits::of(kraftlint_engine::loading::load(&files, &input.roots, &input.settings), &input.settings)
 }
 
 /// Is this path named like a log, as `server.log.1` is, or like the `first` one?

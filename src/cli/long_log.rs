@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::io::{self, Read};
 
 use crate::output::log::decode;
-use reading::source::Content;
+use kraftlint_reading::source::Content;
 
 /// How much of the start is kept, and how much of the end, in bytes.
 const KEPT: u64 = 32 << 20;

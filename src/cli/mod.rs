@@ -1,7 +1,7 @@
 //! The command line: arguments in, exit code out. Only this module writes output and looks at the terminal.
 //!
 //! Exit codes: 0 nothing at or above `--fail-on`; 1 findings; 2 could not check; 3 no Kafka configuration found. An error is one line
-//! on standard error. This module does not check configurations: [`engine::lint`] does.
+//! on standard error. This module does not check configurations: [`kraftlint_engine::lint`] does.
 
 pub(crate) mod add_ignore;
 mod args;
@@ -49,7 +49,7 @@ use crate::failure::Failure;
 use crate::output::rules;
 use crate::output::text::{Audience, tame};
 use args::{Args, Check, Color, Command, TextOrJson};
-use engine::diagnostic::Code;
+use kraftlint_checks::diagnostic::Code;
 
 /// The result of a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -3,17 +3,16 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use reading::source::Content;
+use kraftlint_reading::source::{Content, native};
 use same_file::is_same_file;
 
 use super::Failure;
 use crate::input::Input;
-use engine::report::Report;
-use engine::rules::log::without_colours;
-use reading::by_name;
-use reading::source::native;
+use kraftlint_checks::log::without_colours;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::by_name;
 
-/// How the outputs start that [`engine::is_report`] does not know, because they quote nothing from the files.
+/// How the outputs start that [`kraftlint_load::is_report`] does not know, because they quote nothing from the files.
 const OTHER_OUTPUTS: [&str; 3] = [
     "```mermaid\n---\ntitle: \"",
     "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"picture\"",
@@ -85,7 +84,7 @@ fn is_earlier_output(path: &str) -> bool {
     let content = Content::decode(&bytes);
     let text = without_colours(content.body());
     matches!(text.trim(), "" | "[]")
-        || engine::is_report(text.as_bytes())
+        || kraftlint_load::is_report(text.as_bytes())
         || OTHER_OUTPUTS.iter().any(|start| text.starts_with(start))
         || is_statistics(&text)
 }

@@ -3,11 +3,11 @@
 use super::note;
 use crate::input::Input;
 use crate::output::plain;
-use engine::cluster::Model;
-use engine::report::Report;
-use reading::hash::{HashMap, HashSet};
-use reading::sort::Order as _;
-use reading::source::{Candidate, Files as _, Filtered};
+use kraftlint_checks::report::Report;
+use kraftlint_model::Model;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{Candidate, Files as _, Filtered};
 
 /// How many files that may configure Kafka are read without a PATH.
 const MOST_FILES: usize = 1_000;

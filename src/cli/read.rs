@@ -9,10 +9,10 @@ use super::{Failure, hook, invocation, nearest_rule, stdin};
 use crate::input::{Input, Overrides, nested, open, pasted};
 use crate::invocation::Purpose;
 use crate::paths;
-use engine::path_base::PathBase;
-use engine::settings::{Choice, Pattern, Settings};
-use reading::compose;
-use reading::source::{native, role_of_text};
+use kraftlint_checks::path_base::PathBase;
+use kraftlint_checks::settings::{Choice, Pattern, Settings};
+use kraftlint_reading::compose;
+use kraftlint_reading::source::{native, role_of_text};
 
 /// The [`PathBase`] for paths relative to the top of the repository, whatever the settings file says.
 pub(super) fn repository(input: &Input) -> Option<PathBase> {

@@ -6,10 +6,10 @@ use crate::fix::mend::Mended;
 use crate::fix::review;
 use crate::input::Input;
 use crate::output::{self, Format, Options};
-use engine::diagnostic::Severity;
-use engine::report::Report;
-use reading::hash::HashSet;
-use reading::sort::distinct;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::sort::distinct;
 
 /// It leaves out the findings that `--fix` reports anyway.
 pub(super) fn of(mended: &Mended, input: &Input, args: &Check) -> Option<Report> {

@@ -7,11 +7,11 @@ use super::args::StateArgs;
 use crate::input::Input;
 use crate::invocation::{Invocation, Purpose, helps};
 use crate::names::ClusterNames;
-use engine::cluster::Model;
-use engine::cluster::state::{Owner, SavedState};
-use engine::report::Report;
-use reading::sort::distinct;
-use reading::source::{StateFolder, native};
+use kraftlint_checks::report::Report;
+use kraftlint_model::Model;
+use kraftlint_model::state::{Owner, SavedState};
+use kraftlint_reading::sort::distinct;
+use kraftlint_reading::source::{StateFolder, native};
 
 pub(super) fn read(input: &mut Input, args: &StateArgs) -> Result<(), Failure> {
     input.invocation.add(Purpose::State, "--state", &args.folders);

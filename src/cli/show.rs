@@ -11,12 +11,12 @@ use crate::input::Input;
 use crate::names::Names;
 use crate::output;
 use crate::output::show::Wanted;
-use engine::cluster::Model;
-use engine::report::{Node, Report};
-use engine::rules::join_names;
-use engine::settings::Detail;
-use reading::compose;
-use reading::source::{Glob, Sources};
+use kraftlint_checks::join_names;
+use kraftlint_checks::report::{Node, Report};
+use kraftlint_checks::settings::Detail;
+use kraftlint_model::Model;
+use kraftlint_reading::compose;
+use kraftlint_reading::source::{Glob, Sources};
 
 pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
     if args.compose {
@@ -111,7 +111,7 @@ fn show_compose(args: &Show, input: &Input) -> Result<Outcome, Failure> {
         note(&output::plain(&format!("kraftlint: no compose file in {at} or above it")));
         return Ok(Outcome::NothingFound);
     };
-    engine::rules::hide_secrets_of(&resolved.project, &mut sources);
+    kraftlint_checks::hide_secrets_of(&resolved.project, &mut sources);
     let write = match args.format {
         ShowFormat::Properties => return Err(Failure("--compose prints text or json".to_owned())),
         ShowFormat::Json => output::compose::json,

@@ -4,7 +4,6 @@ use super::args::{RuleArgs, State};
 use super::check::nothing_found;
 use super::{Failure, Outcome, note, print, read};
 use crate::output::save_state;
-use engine::rules;
 
 pub(super) fn run(args: &State) -> Result<Outcome, Failure> {
     let input = read::input(&args.reading, &RuleArgs::default())?;
@@ -13,8 +12,8 @@ pub(super) fn run(args: &State) -> Result<Outcome, Failure> {
         return Ok(nothing_found(&input, &revision.report));
     }
 
-    rules::hide_passed_secrets(&revision.model, &mut revision.report.sources);
-    let clusters = rules::save_state::commands(&revision);
+    kraftlint_checks::hide_passed_secrets(&revision.model, &mut revision.report.sources);
+    let clusters = kraftlint_checks::save_state::commands(&revision);
     if clusters.is_empty() {
         note("kraftlint: these files define no broker to query; add the PATH of a broker's files");
         return Ok(Outcome::NothingFound);

@@ -6,7 +6,7 @@ use super::Failure;
 use super::args::Reading;
 use crate::input::Stdin;
 use crate::paths;
-use reading::source::{Content, SIZE_LIMIT, native, path};
+use kraftlint_reading::source::{Content, SIZE_LIMIT, native, path};
 
 /// The PATH that means standard input. A file of that name is `./-`.
 pub(super) const PATH: &str = "-";

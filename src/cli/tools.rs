@@ -14,9 +14,9 @@ use std::{env, fs, thread};
 use tempfile::TempDir;
 
 use super::signals;
-use engine::settings::{Call, Job, Renderer};
-use reading::hash::HashMap;
-use reading::source::{SIZE_LIMIT, native};
+use kraftlint_checks::settings::{Call, Job, Renderer};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{SIZE_LIMIT, native};
 
 /// The variable that stands for `--render`.
 const SWITCH: &str = "KRAFTLINT_RENDER";

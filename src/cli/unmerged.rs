@@ -3,9 +3,9 @@
 use super::hook;
 use crate::input::{Input, first_folder};
 use crate::invocation::Purpose;
-use engine::diagnostic::Severity;
-use engine::report::Report;
-use reading::source::main_branch_without_head;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::main_branch_without_head;
 
 /// For a change from `HEAD` that does harm, if the main branch does not have that commit.
 pub(super) fn note(input: &Input, report: &Report) -> Option<String> {

@@ -6,8 +6,8 @@ use super::{Failure, Outcome, print, read};
 use crate::config::releases;
 use crate::output;
 use crate::upgrade::compare_runs;
-use engine::kafka::version::VersionSet;
-use engine::settings::{Detail, Settings};
+use kraftlint_checks::settings::{Detail, Settings};
+use kraftlint_knowledge::kafka::version::VersionSet;
 
 pub(super) fn run(args: &Upgrade) -> Result<Outcome, Failure> {
     let to = releases::target(&args.to)?;

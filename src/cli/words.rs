@@ -9,7 +9,7 @@ use clap::{Arg, Command, CommandFactory as _};
 use super::args::{Args, Check};
 use super::{Failure, explain, invocation, stdin};
 use crate::output::plain;
-use engine::diagnostic::code::nearest;
+use kraftlint_checks::diagnostic::code::nearest;
 
 /// Commands that the first release did not have. There these words were paths, so a path of that name still wins.
 const LATER: [&str; 7] = ["changes", "example", "graph", "help", "lsp", "state", "version"];

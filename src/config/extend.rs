@@ -4,8 +4,7 @@ use std::path::PathBuf;
 
 use super::{Config, Document, Word, parse_extending};
 use crate::failure::Failure;
-use reading::source::Content;
-use reading::source::{fs, native, path};
+use kraftlint_reading::source::{Content, fs, native, path};
 
 /// Reads the file that `word` names. `chain` has the real paths of those that lead to the `document`.
 pub(super) fn read(word: &Word, document: &Document<'_>, chain: &[PathBuf]) -> Result<Config, Failure> {

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::NAMES;
 use crate::paths::{folder_of, work_tree, working_directory};
-use reading::source::{Untracked, fs, native, path};
+use kraftlint_reading::source::{Untracked, fs, native, path};
 
 /// The settings file for the top of a run: that of all `roots` or, if they have different ones, the nearest one above them all.
 pub(crate) fn for_top(roots: &[String], untracked: Option<&Untracked>) -> Option<String> {

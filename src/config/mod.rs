@@ -10,8 +10,8 @@ pub(crate) mod releases;
 #[cfg(test)]
 mod schema;
 
-use reading::by_name;
-use reading::source::Content;
+use kraftlint_reading::by_name;
+use kraftlint_reading::source::{Content, Glob, fs, native, path, without_dot};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::PathBuf;
@@ -20,16 +20,15 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use crate::failure::Failure;
-use engine::diagnostic::Severity;
-use engine::diagnostic::code::nearest;
-use engine::image::Family;
-use engine::image::reference::Reference;
-use engine::kafka::version::VersionSet;
-use engine::policy::Policy;
-use engine::settings::{Choice, ClusterGroup, Ignore, Pattern, Release, SettingsFile};
-use reading::compose::ProjectFiles;
-use reading::sort::Order as _;
-use reading::source::{Glob, fs, native, path, without_dot};
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::diagnostic::code::nearest;
+use kraftlint_checks::policy::Policy;
+use kraftlint_checks::settings::{Choice, ClusterGroup, Ignore, Pattern, Release, SettingsFile};
+use kraftlint_knowledge::image::Family;
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_reading::compose::ProjectFiles;
+use kraftlint_reading::sort::Order as _;
 
 /// The name of the settings file.
 pub(crate) const NAME: &str = "kraftlint.toml";
@@ -284,9 +283,10 @@ fn parse_extending(
     }
     for (repository, origin) in &written.images {
         if is_path(origin.get_ref()) {
-            let file = [path::child(&path_of(origin), reading::by_name::DOCKERFILE), path_of(origin)]
-                .into_iter()
-                .find(|file| exists(file));
+            let file =
+                [path::child(&path_of(origin), kraftlint_reading::by_name::DOCKERFILE), path_of(origin)]
+                    .into_iter()
+                    .find(|file| exists(file));
             let file = file.ok_or_else(|| {
                 document.wrong(origin, &format!("the Dockerfile {} does not exist", path_of(origin)))
             })?;

@@ -1,9 +1,9 @@
 //! What the user is told about the settings files of a run: which ones count, and what has no effect in them.
 
 use crate::config;
-use engine::rules::join_names;
-use engine::settings::Settings;
-use reading::source::{fs, path};
+use kraftlint_checks::join_names;
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::source::{fs, path};
 
 /// One line for each file, for `--show-files`.
 pub(crate) fn files(top: &Settings) -> Vec<String> {

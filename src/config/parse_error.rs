@@ -1,6 +1,6 @@
 //! The messages of the TOML parser, reworded so that they say what to write.
 
-use engine::diagnostic::code::nearest;
+use kraftlint_checks::diagnostic::code::nearest;
 
 /// The tables of which a file may have several.
 const REPEATED_TABLES: [&str; 4] = ["cluster", "policy", "project", "release"];

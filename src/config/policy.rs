@@ -5,11 +5,11 @@ use toml::{Spanned, Value};
 
 use super::{Document, SEVERITIES, Word};
 use crate::failure::Failure;
-use engine::diagnostic::{Code, Severity};
-use engine::kafka::catalog::{self, Scope};
-use engine::kafka::role::Roles;
-use engine::policy::{Demand, Policy};
-use engine::settings::Pattern;
+use kraftlint_checks::diagnostic::{Code, Severity};
+use kraftlint_checks::policy::{Demand, Policy};
+use kraftlint_checks::settings::Pattern;
+use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::kafka::role::Roles;
 
 /// A rule as written.
 #[derive(Deserialize)]

@@ -2,8 +2,8 @@
 
 use crate::failure::Failure;
 use crate::output;
-use engine::kafka::newer::NewerRelease;
-use engine::kafka::version::{Named, Release, VersionSet};
+use kraftlint_knowledge::kafka::newer::NewerRelease;
+use kraftlint_knowledge::kafka::version::{Named, Release, VersionSet};
 
 /// The releases that `text` names. `place` says where it was written.
 pub(crate) fn versions(place: &str, text: &str) -> Result<VersionSet, Failure> {

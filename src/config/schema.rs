@@ -5,8 +5,8 @@ use std::borrow::Cow;
 
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 
-use engine::diagnostic::code::META;
-use engine::image::Family;
+use kraftlint_checks::diagnostic::code::META;
+use kraftlint_knowledge::image::Family;
 
 /// Defines a type that stands for a part of the schema.
 macro_rules! part {

@@ -4,10 +4,10 @@
 
 use std::borrow::Cow;
 
-use engine::diagnostic::Diagnostic;
-use engine::report::Report;
-use reading::hash::HashMap;
-use reading::source::Sources;
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::Sources;
 
 /// Something by which a finding is recognised after an edit has moved it.
 #[derive(PartialEq, Eq, Hash)]

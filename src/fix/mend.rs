@@ -9,15 +9,14 @@ use super::parts::Parts;
 use crate::fix::{self, Plan, cure};
 use crate::input::Input;
 use crate::output;
-use engine::cluster::Model;
-use engine::diagnostic::{Code, Diagnostic, Edit, Fix, Safety, Severity};
-use engine::effective;
-use engine::fixes::{self, Harm};
-use engine::mention::{marking, mention};
-use engine::report::Report;
-use engine::rules::{Health, join_names};
-use reading::hash::{HashMap, HashSet};
-use reading::source::{Files, Filtered, Overlay, Sources, fs};
+use kraftlint_checks::diagnostic::{Code, Diagnostic, Edit, Fix, Safety, Severity};
+use kraftlint_checks::report::Report;
+use kraftlint_checks::{Health, join_names};
+use kraftlint_engine::fixes::{self, Harm};
+use kraftlint_model::mention::{marking, mention};
+use kraftlint_model::{Model, effective};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{Files, Filtered, Overlay, Sources, fs};
 
 /// Fixes may uncover more findings with fixes. No real file needs more rounds.
 const ROUNDS: usize = 8;
@@ -186,7 +185,7 @@ impl<'i> Mender<'i> {
     fn finish(self) -> Mended {
         let Mender { mut mended, refused, .. } = self;
         // A check without findings does not mark them, but the changed values are printed.
-        engine::rules::hide_secret_variables(&mended.model, &mut mended.report.sources);
+        kraftlint_checks::hide_secret_variables(&mended.model, &mut mended.report.sources);
         for d in &mut mended.report.diagnostics {
             let harm = match refused.get(&d.fingerprint) {
                 Some(refusal) => {
@@ -277,7 +276,7 @@ impl<'i> Mender<'i> {
     fn try_together(&mut self, findings: &[u64], severity: Severity, allow_unsafe: bool) -> bool {
         let wanted: HashSet<u64> = findings.iter().copied().collect();
         let is_wanted = |d: &Diagnostic| wanted.contains(&d.fingerprint) && self.may_change(d);
-        let plan = engine::fixes::plan_for(&self.mended.report, allow_unsafe, is_wanted);
+        let plan = kraftlint_engine::fixes::plan_for(&self.mended.report, allow_unsafe, is_wanted);
         if plan.applied == 0 || self.trials_left == 0 {
             return true;
         }

@@ -8,14 +8,14 @@ mod parts;
 pub(crate) mod promise;
 pub(crate) mod review;
 
-pub use engine::fixes::{Plan, apply, plan};
+pub use kraftlint_engine::fixes::{Plan, apply, plan};
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use engine::diagnostic::{Code, Diagnostic, Edit, Fix, Safety};
-    use engine::report::Report;
-    use reading::source::{FileId, Span};
+    use kraftlint_checks::diagnostic::{Code, Diagnostic, Edit, Fix, Safety};
+    use kraftlint_checks::report::Report;
+    use kraftlint_reading::source::{FileId, Span};
 
     fn finding(report: &Report, what: &[(&str, &str)], safety: Safety) -> Diagnostic {
         let id = FileId(0);

@@ -1,11 +1,11 @@
 //! Divides findings by cluster, so that their fixes can be tried without checking all other clusters again.
 
-use engine::cluster::{Model, Node};
-use engine::diagnostic::Diagnostic;
-use engine::report::Report;
-use reading::hash::{HashMap, HashSet};
-use reading::sort::Groups;
-use reading::source::path;
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_checks::report::Report;
+use kraftlint_model::{Model, Node};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::Groups;
+use kraftlint_reading::source::path;
 
 /// The findings of one cluster, and the files that it takes to find them.
 pub(super) struct Part<'r> {

@@ -4,9 +4,9 @@ use std::sync::atomic::Ordering;
 
 use super::mend;
 use crate::input::Input;
-use engine::diagnostic::Severity;
-use engine::report::Report;
-use reading::source::Files;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::Files;
 
 /// Each trial checks everything again. All of them together may read this much.
 const MOST_FILES: usize = 400;

@@ -7,11 +7,11 @@ use std::cell::OnceCell;
 
 use super::mend::Mended;
 use crate::input::{Input, step};
-use engine::report::Report;
-use engine::rules::Revision;
-use engine::settings::{Detail, Settings};
-use reading::hash::HashSet;
-use reading::source::{Files, Overlay};
+use kraftlint_checks::Revision;
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::{Detail, Settings};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::{Files, Overlay};
 
 pub(crate) const HEADING: &str =
     "If the cluster is already deployed, read this before you roll out the fixes:";

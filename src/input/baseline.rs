@@ -3,12 +3,11 @@
 use super::Input;
 use crate::failure::Failure;
 use crate::invocation::{Invocation, Purpose, helps, typed_path};
-use engine::diagnostic::Baseline;
-use engine::report::Report;
-use engine::rules::join_names;
-use engine::settings::Settings;
-use reading::source::Content;
-use reading::source::{Untracked, fs, path};
+use kraftlint_checks::diagnostic::Baseline;
+use kraftlint_checks::join_names;
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::source::{Content, Untracked, fs, path};
 
 /// Leaves out the findings of the baseline that the user has `named`, or else of those in the settings.
 pub(crate) fn apply(input: &mut Input, named: Option<&str>) -> Result<(), Failure> {

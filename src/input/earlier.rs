@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use super::remarks::Since;
 use super::{Input, first_folder, step};
-use engine::diagnostic::Baseline;
-use reading::by_name;
-use reading::source::{
+use kraftlint_checks::diagnostic::Baseline;
+use kraftlint_reading::by_name;
+use kraftlint_reading::source::{
     DiskFiles, Elsewhere, Files, GitFiles, Kind, ReadError, commit_hash, is_unchanged, native, path,
     recording_in, unreadable_on, with_named_paths,
 };

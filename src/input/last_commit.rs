@@ -6,10 +6,10 @@
 use std::sync::Arc;
 
 use super::{Input, first_folder};
-use engine::diagnostic::{Baseline, Code, Diagnostic, Severity};
-use engine::report::Report;
-use engine::rules::Revision;
-use reading::source::{GitFiles, sparse};
+use kraftlint_checks::Revision;
+use kraftlint_checks::diagnostic::{Baseline, Code, Diagnostic, Severity};
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::{GitFiles, sparse};
 
 const SPARSE: &str = "this is a sparse checkout, so findings that the missing files could cause are only \
                       reported if they are new";

@@ -1,10 +1,10 @@
 //! In the commit of a merge, a finding is only new if it is new to each of the parents.
 
 use super::{Input, first_folder, moved};
-use engine::diagnostic::{Baseline, Code, Diagnostic};
-use engine::rules::Revision;
-use reading::hash::HashSet;
-use reading::source::{Files, GitFiles, lacking_in};
+use kraftlint_checks::Revision;
+use kraftlint_checks::diagnostic::{Baseline, Code, Diagnostic};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::{Files, GitFiles, lacking_in};
 
 impl Input {
     /// From now on, what these `revisions` have counts as known. Those that do not exist are not being merged.
@@ -15,9 +15,9 @@ impl Input {
             // Other files differ from this parent.
             self.settings.run.unchanged = Default::default();
             let roots = files.follow(&self.roots);
-            let parent = self
-                .texts
-                .lint(&files, &self.settings, |files, settings| engine::earlier(files, &roots, settings));
+            let parent = self.texts.lint(&files, &self.settings, |files, settings| {
+                kraftlint_engine::earlier(files, &roots, settings)
+            });
             if files.missing() > 0 || lacking_in(&files).is_err() {
                 self.notes
                     .push(format!("this clone lacks files of {revision}, so its changes are treated as new"));

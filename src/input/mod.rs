@@ -26,19 +26,19 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use crate::failure::Failure;
 use crate::invocation::{Invocation, helps};
-use engine::cluster::Model;
-use engine::diagnostic::{Baseline, Diagnostic, Severity};
-use engine::nested::Owners;
-use engine::report::Report;
-use engine::rules::{Health, Revision};
-use engine::settings::Settings;
-use outside::{Searched, surveyor_for};
-use pasted::Texts;
-use reading::hash::HashSet;
-use reading::source::{
+use kraftlint_checks::diagnostic::{Baseline, Diagnostic, Severity};
+use kraftlint_checks::nested::Owners;
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::Settings;
+use kraftlint_checks::{Health, Revision};
+use kraftlint_model::Model;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::{
     DiskFiles, Excluded, Files, GitFiles, Opened, Sources, Unreadable, Untracked, path, recording_in,
     with_named_paths, without_untracked,
 };
+use outside::{Searched, surveyor_for};
+use pasted::Texts;
 use remarks::{Remarks, Since};
 
 pub(crate) use outside::FixUse;
@@ -185,8 +185,9 @@ impl Input {
         files: &dyn Files,
         settings: &Settings,
     ) -> Revision {
-        let lint =
-            |files: &dyn Files, settings: &Settings| engine::lint_since(before, files, &self.roots, settings);
+        let lint = |files: &dyn Files, settings: &Settings| {
+            kraftlint_engine::lint_since(before, files, &self.roots, settings)
+        };
         let mut settings = settings.clone();
         settings.run.surveyor = surveyor_for(self);
         let mut revision = self.texts.lint(files, &settings, lint);

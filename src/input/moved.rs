@@ -1,13 +1,13 @@
 //! Findings that an earlier revision had in another place. A fingerprint has the names of the file and the node, so it does not
 //! survive a move, or the repair of one of several nodes.
 
-use engine::change::compare;
-use engine::cluster::Node;
-use engine::diagnostic::Diagnostic;
-use engine::rules::Revision;
-use reading::hash::{HashMap, HashSet};
-use reading::sort::Order as _;
-use reading::source::{Sources, Span, path};
+use kraftlint_checks::Revision;
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_model::Node;
+use kraftlint_model::change::compare;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{Sources, Span, path};
 
 /// What a finding is about, in the names of the later revision.
 #[derive(PartialEq, Eq, Hash)]

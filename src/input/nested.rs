@@ -9,12 +9,11 @@ use super::{Input, outer};
 use crate::config::{self, Config, NAMES, find, notes};
 use crate::failure::Failure;
 use crate::paths;
-use engine::rules::join_names;
-use engine::settings::{ClusterGroup, Folder};
-use reading::hash::HashSet;
-use reading::sort::Order as _;
-use reading::source::Content;
-use reading::source::{DiskFiles, Files as _, exclude_within, path};
+use kraftlint_checks::join_names;
+use kraftlint_checks::settings::{ClusterGroup, Folder};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{Content, DiskFiles, Files as _, exclude_within, path};
 
 /// Adds them to the `input`. Those in the `copy` that the run compares with are left out.
 pub(crate) fn add(input: &mut Input, overrides: &Overrides, copy: Option<&str>) -> Result<(), Failure> {
@@ -113,9 +112,9 @@ impl Search<'_> {
             if path::folders_above(name).any(|folder| taken.contains(folder)) || !self.is_new(name) {
                 continue;
             }
-            if engine::is_in_data_folder(name, &self.roots) {
+            if kraftlint_load::is_in_data_folder(name, &self.roots) {
                 self.test_data.push(name.clone());
-            } else if reading::by_name::why_foreign(self.below_root(name)).is_none() {
+            } else if kraftlint_reading::by_name::why_foreign(self.below_root(name)).is_none() {
                 taken.insert(path::parent(name));
                 level.push(name.clone());
             }

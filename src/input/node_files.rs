@@ -3,15 +3,15 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use engine::cluster::inputs::{Content, Parts};
-use engine::cluster::{Model, Node, Process};
-use engine::kafka::cluster_id::{IdSource, IdValue};
-use reading::compose::names_project;
-use reading::container::MountSource;
-use reading::hash::HashSet;
-use reading::sort::distinct;
-use reading::source::{FileId, Sources};
-use reading::text::Text;
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
+use kraftlint_model::inputs::{Content, Parts};
+use kraftlint_model::{Model, Node, Process};
+use kraftlint_reading::compose::names_project;
+use kraftlint_reading::container::MountSource;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::sort::distinct;
+use kraftlint_reading::source::{FileId, Sources};
+use kraftlint_reading::text::Text;
 
 /// The names of the files from which nodes and topics get something. Those behind a mount may not exist.
 pub(super) fn of(model: &Model, sources: &Sources) -> BTreeSet<String> {

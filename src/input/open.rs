@@ -10,8 +10,8 @@ use crate::config::{self, Config};
 use crate::failure::Failure;
 use crate::invocation::Invocation;
 use crate::paths;
-use engine::settings::Detail;
-use reading::source::{Nearest, Opened, ReadError, Untracked, fs, native, path};
+use kraftlint_checks::settings::Detail;
+use kraftlint_reading::source::{Nearest, Opened, ReadError, Untracked, fs, native, path};
 
 /// What `kraftlint ROOT` would read, for an editor, which also shows the settings of the nodes.
 pub(crate) fn for_editor(root: &str, overrides: &Overrides) -> Result<Input, Failure> {

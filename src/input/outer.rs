@@ -5,9 +5,9 @@ use super::Input;
 use super::overrides::{self, Overridden, Overrides};
 use crate::config::{self, Config, find};
 use crate::failure::Failure;
-use engine::settings::{ClusterGroup, Folder, SettingsFile};
-use reading::hash::HashSet;
-use reading::source::{fs, path};
+use kraftlint_checks::settings::{ClusterGroup, Folder, SettingsFile};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::{fs, path};
 
 pub(super) fn add(input: &mut Input, overrides: &Overrides) -> Result<(), Failure> {
     for name in names(input, overrides) {

@@ -7,11 +7,11 @@ use crate::config::Config;
 use crate::config::releases::versions;
 use crate::failure::Failure;
 use crate::paths;
-use engine::diagnostic::Severity;
-use engine::path_base::PathBase;
-use engine::settings::{Detail, Extended, Renderer, Settings, Surroundings};
-use reading::compose;
-use reading::source::{Excluded, fs, native, path};
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::path_base::PathBase;
+use kraftlint_checks::settings::{Detail, Extended, Renderer, Settings, Surroundings};
+use kraftlint_reading::compose;
+use kraftlint_reading::source::{Excluded, fs, native, path};
 
 /// The options that say which settings files count, or that win over them.
 #[derive(Default)]

@@ -6,15 +6,13 @@ use std::collections::BTreeSet;
 
 use super::Input;
 use crate::config::releases;
-use engine::change::{ClusterChange, NodeChange, compare};
-use engine::cluster::{Node, Witness};
-use engine::homes;
-use engine::kafka::version::VersionSet;
-use engine::rules::Revision;
-use engine::settings::History;
-use engine::settings::Settings;
-use reading::hash::HashMap;
-use reading::source::Files;
+use kraftlint_checks::Revision;
+use kraftlint_checks::settings::{History, Settings};
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_model::change::{ClusterChange, NodeChange, compare};
+use kraftlint_model::{Node, Witness, homes};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::Files;
 
 const SET_ASIDE: &str = "kafka-version does not apply to a cluster whose release changes in the files";
 
@@ -67,7 +65,7 @@ impl Input {
     fn without_setting(&self, files: &dyn Files, roots: &[String]) -> Revision {
         let mut settings = self.settings.with_release(None);
         settings.run.is_for_plan = false;
-        self.texts.lint(files, &settings, |files, settings| engine::earlier(files, roots, settings))
+        self.texts.lint(files, &settings, |files, settings| kraftlint_engine::earlier(files, roots, settings))
     }
 }
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use engine::rules::join_names;
-use reading::source::{GitFiles, path, sparse};
+use kraftlint_checks::join_names;
+use kraftlint_reading::source::{GitFiles, path, sparse};
 
 /// The revision of `--since`.
 #[derive(Debug)]

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use reading::sort::Order as _;
-use reading::source::{Candidate, DiskFiles, Files, GitFiles, Kind, ReadError, path, sparse};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{Candidate, DiskFiles, Files, GitFiles, Kind, ReadError, path, sparse};
 
 /// What standard input held, and the file that it is read as.
 #[derive(Debug, Clone)]

@@ -3,11 +3,11 @@
 use super::Input;
 use super::pasted::Texts;
 use crate::plan;
-use engine::cluster::stage::ReplacedValues;
-use engine::rules::Revision;
-use engine::rules::rollout::has_data_at_stake;
-use engine::settings::Settings;
-use reading::source::Files;
+use kraftlint_checks::Revision;
+use kraftlint_checks::rollout::has_data_at_stake;
+use kraftlint_checks::settings::Settings;
+use kraftlint_model::stage::ReplacedValues;
+use kraftlint_reading::source::Files;
 
 /// Reads the earlier revision, and prepares `settings` for [`later`].
 pub(crate) fn earlier(
@@ -16,7 +16,7 @@ pub(crate) fn earlier(
     roots: &[String],
     settings: &mut Settings,
 ) -> Revision {
-    let read = |files: &dyn Files, settings: &Settings| engine::earlier(files, roots, settings);
+    let read = |files: &dyn Files, settings: &Settings| kraftlint_engine::earlier(files, roots, settings);
     settings.run.is_for_plan |= !settings.run.states.is_empty();
     let before = texts.lint(files, settings, read);
     if settings.run.is_for_plan || !has_data_at_stake(&before) {

@@ -3,10 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::{Given, Known, node_files};
-use engine::cluster::{Deployment, Model, Process};
-use engine::homes;
-use engine::path_base::PathBase;
-use reading::source::{Files as _, Sources, path};
+use kraftlint_checks::path_base::PathBase;
+use kraftlint_model::{Deployment, Model, Process, homes};
+use kraftlint_reading::source::{Files as _, Sources, path};
 
 /// Those of the files that were read that differ between the revisions.
 pub(super) struct Edits<'m> {

@@ -14,10 +14,10 @@ use super::unfetched::Edits;
 use super::{Given, Input, node_files};
 use crate::failure::Failure;
 use crate::output::count;
-use engine::cluster::Model;
-use engine::rules::save_state::quoted;
-use reading::by_name;
-use reading::source::{
+use kraftlint_checks::save_state::quoted;
+use kraftlint_model::Model;
+use kraftlint_reading::by_name;
+use kraftlint_reading::source::{
     Lacking, ReadError, Sources, is_in_git, is_sealed, lacking_in, path, role_of, sparse, unreadable_on,
 };
 

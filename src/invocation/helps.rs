@@ -1,9 +1,9 @@
 //! Gives the commands in the engine's texts the paths and options of this run.
 
 use super::Invocation;
-use engine::diagnostic::own_commands::{ACCEPT, CREATE_BASELINE, PLAN, SAVE_STATE};
-use engine::diagnostic::{Code, Diagnostic, HelpPart};
-use reading::hash::HashMap;
+use kraftlint_checks::diagnostic::own_commands::{ACCEPT, CREATE_BASELINE, PLAN, SAVE_STATE};
+use kraftlint_checks::diagnostic::{Code, Diagnostic, HelpPart};
+use kraftlint_reading::hash::HashMap;
 
 const WORDS: [(&str, &[&str]); 3] =
     [(PLAN, &["changes"]), (SAVE_STATE, &["state"]), (CREATE_BASELINE, &["baseline", "create"])];

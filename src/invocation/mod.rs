@@ -8,8 +8,8 @@ mod variables;
 
 use std::fmt;
 
-use engine::rules::save_state::quoted;
-use reading::source::fs;
+use kraftlint_checks::save_state::quoted;
+use kraftlint_reading::source::fs;
 
 /// What an option is for. A command that takes one kind also takes those above it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,6 +1,6 @@
 //! Which values of `--env` a printed command may repeat. It may end up in a comment under a pull request.
 
-use engine::diagnostic::mask;
+use kraftlint_checks::diagnostic::mask;
 
 /// A longer number may be the PIN of a key store.
 const MOST_DIGITS: usize = 3;

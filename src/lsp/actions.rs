@@ -4,10 +4,10 @@ use super::check::Check;
 use super::editor::Editor;
 use super::findings::finding;
 use crate::output::{capital, plain};
-use engine::diagnostic::{Diagnostic, Edit, Fix, Safety, Severity};
-use engine::report::Report;
 use gen_lsp_types::{CodeAction, CodeActionKind, CodeActionParams, Range, WorkspaceEdit};
-use reading::source::{FileId, Span};
+use kraftlint_checks::diagnostic::{Diagnostic, Edit, Fix, Safety, Severity};
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::{FileId, Span};
 use serde_json::{Value, json};
 
 /// The kind of the action that applies all safe fixes; a part of `source.fixAll`.
@@ -141,7 +141,7 @@ fn ignore(editor: &Editor, check: &Check, d: &Diagnostic) -> Option<WorkspaceEdi
 fn fix_all(editor: &Editor, check: &Check, file: FileId) -> Option<CodeAction> {
     let is_own =
         |d: &Diagnostic| d.fixes.iter().flat_map(|fix| &fix.edits).all(|edit| edit.span.file == file);
-    let plan = engine::fixes::plan_for(&check.report, false, is_own);
+    let plan = kraftlint_engine::fixes::plan_for(&check.report, false, is_own);
     let edits: Vec<_> = plan.files.into_iter().flat_map(|(_, edits)| edits).collect();
     (!edits.is_empty()).then(|| CodeAction {
         title: "Apply all safe kraftlint fixes".to_owned(),

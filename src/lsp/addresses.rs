@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::check::Check;
-use engine::kafka::address;
+use kraftlint_knowledge::kafka::address;
 use memchr::memmem;
 
 /// The addresses of a region, each as the text that another file would have.

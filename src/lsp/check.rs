@@ -9,12 +9,12 @@ use super::region::Region;
 use crate::fix::cure;
 use crate::fix::review::Reviewer;
 use crate::input::{Given, Input};
-use engine::cluster::Model;
-use engine::diagnostic::{Diagnostic, Edit, Safety};
-use engine::fixes;
-use engine::report::Report;
-use engine::rules::Health;
-use reading::source::{Files, Filtered, Overlay};
+use kraftlint_checks::Health;
+use kraftlint_checks::diagnostic::{Diagnostic, Edit, Safety};
+use kraftlint_checks::report::Report;
+use kraftlint_engine::fixes;
+use kraftlint_model::Model;
+use kraftlint_reading::source::{Files, Filtered, Overlay};
 
 /// What a check reads.
 #[derive(Clone)]

@@ -8,14 +8,14 @@ use super::context::{self, Context, Form};
 use super::cursor::{Cursor, configures};
 use super::editor::{Editor, Texts};
 use crate::output::key;
-use engine::cluster::{DocumentKind, Model, Node};
-use engine::diagnostic::{Secrets, mask};
-use engine::image::{Facts, style};
-use engine::kafka::catalog::{self, Def, Scope, Type};
-use engine::kafka::history;
-use engine::kafka::listener::PROTOCOLS;
-use engine::kafka::version::VersionSet;
-use reading::source::{File, Sources};
+use kraftlint_checks::diagnostic::{Secrets, mask};
+use kraftlint_knowledge::image::{Facts, style};
+use kraftlint_knowledge::kafka::catalog::{self, Def, Scope, Type};
+use kraftlint_knowledge::kafka::history;
+use kraftlint_knowledge::kafka::listener::PROTOCOLS;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_model::{DocumentKind, Model, Node};
+use kraftlint_reading::source::{File, Sources};
 
 /// Something to choose.
 struct Choice {
@@ -56,7 +56,7 @@ fn variables(cursor: &Cursor<'_>) -> Option<(usize, Vec<Choice>)> {
         return None;
     }
     let secrets = Secrets::new(cursor.sources());
-    let choice = |(name, value): &(reading::text::Text, reading::text::Text)| Choice {
+    let choice = |(name, value): &(kraftlint_reading::text::Text, kraftlint_reading::text::Text)| Choice {
         text: name.as_str().to_owned(),
         about: secrets.value(name.as_str(), value.as_str(), &value.slice().spans()).into_owned(),
         is_deprecated: false,

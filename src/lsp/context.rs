@@ -1,7 +1,7 @@
 //! What is being typed: a key or a value, in what kind of file. Only the text counts, because a file with half a word is often not valid.
 
-use engine::kafka::catalog::Scope;
-use reading::source::{File, Role, role_of_named};
+use kraftlint_knowledge::kafka::catalog::Scope;
+use kraftlint_reading::source::{File, Role, role_of_named};
 
 /// See the module's documentation.
 #[derive(Debug, PartialEq, Eq)]
@@ -125,7 +125,7 @@ fn is_for_ansible(name: &str) -> bool {
 
 /// `.env`, `kafka.env`, `.env.prod`
 pub(super) fn is_env_file(name: &str) -> bool {
-    let name = reading::source::path::file_name(name);
+    let name = kraftlint_reading::source::path::file_name(name);
     name.starts_with(".env") || name.ends_with(".env")
 }
 
@@ -165,7 +165,7 @@ fn parents<'t>(above: &[&'t str], before: &str) -> Vec<&'t str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use reading::source::Sources;
+    use kraftlint_reading::source::Sources;
 
     /// The context at `|`.
     fn context(name: &str, text: &str) -> Option<(Form, Option<String>, Option<String>, String)> {

@@ -2,13 +2,12 @@
 
 use super::check::Check;
 use super::editor::Editor;
-use engine::cluster::Deployment;
-use engine::cluster::Node;
-use engine::kafka::setting::Setting;
-use reading::dotenv;
-use reading::source::render::Origin;
-use reading::source::{File, FileId, Sources, Span};
-use reading::text::{Slice, Text};
+use kraftlint_knowledge::kafka::setting::Setting;
+use kraftlint_model::{Deployment, Node};
+use kraftlint_reading::dotenv;
+use kraftlint_reading::source::render::Origin;
+use kraftlint_reading::source::{File, FileId, Sources, Span};
+use kraftlint_reading::text::{Slice, Text};
 
 /// A place in a file, and everything that is known about the files.
 #[derive(Clone, Copy)]

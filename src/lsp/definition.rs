@@ -3,10 +3,10 @@
 use gen_lsp_types::Location;
 
 use super::cursor::Cursor;
-use engine::cluster::{Node, Resolved};
-use engine::kafka::setting::Setting;
-use engine::kafka::voter;
-use reading::source::Span;
+use kraftlint_knowledge::kafka::setting::Setting;
+use kraftlint_knowledge::kafka::voter;
+use kraftlint_model::{Node, Resolved};
+use kraftlint_reading::source::Span;
 
 pub(super) fn find(cursor: &Cursor<'_>) -> Vec<Location> {
     let spans = variable(cursor).or_else(|| listener_of_client(cursor));

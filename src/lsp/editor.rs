@@ -7,9 +7,9 @@ use serde_json::Value;
 
 use super::position::Encoding;
 use super::uri;
-use engine::diagnostic::Edit;
-use reading::hash::HashMap;
-use reading::source::{BYTE_ORDER_MARK, Content, Sources, Span, path};
+use kraftlint_checks::diagnostic::Edit;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{BYTE_ORDER_MARK, Content, Sources, Span, path};
 
 /// The contents of some files, by name.
 pub(super) type Texts = HashMap<String, Vec<u8>>;
@@ -105,7 +105,8 @@ impl Editor {
     pub(super) fn changes(&self, sources: &Sources, edits: &[Edit]) -> WorkspaceEdit {
         let mut changes: std::collections::HashMap<Uri, Vec<TextEdit>> = std::collections::HashMap::new();
         for edit in edits {
-            let new_text = engine::fixes::with_line_ends_of(sources.file(edit.span.file), &edit.replacement);
+            let new_text =
+                kraftlint_engine::fixes::with_line_ends_of(sources.file(edit.span.file), &edit.replacement);
             let Location { uri, range } = self.location(sources, edit.span);
             let known = changes.entry(uri).or_default();
             // Two places may come from the same bytes.

@@ -6,9 +6,9 @@ use gen_lsp_types::{
 
 use super::editor::Editor;
 use crate::output::{self, plain};
-use engine::diagnostic::{self, Severity};
-use engine::report::Report;
-use reading::source::Sources;
+use kraftlint_checks::diagnostic::{self, Severity};
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::Sources;
 
 /// How many other places are shown: an editor draws each of them.
 const MOST_RELATED: usize = 20;

@@ -7,15 +7,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use gen_lsp_types::Diagnostic;
-use reading::source::Content;
+use kraftlint_reading::source::{Content, Files as _, Kind, path};
 
 use super::addresses::{self, Addresses};
 use super::check::{Check, View};
 use super::editor::{Editor, Texts};
 use super::region::{Region, Ties};
 use crate::input::Input;
-use reading::sort::distinct;
-use reading::source::{Files as _, Kind, path};
+use kraftlint_reading::sort::distinct;
 
 /// With no more files than this, a whole check is quick enough.
 const FEW_FILES: usize = 50;

@@ -6,10 +6,10 @@ use super::cursor::{Cursor, configures};
 use super::markup::{self, Block};
 use crate::key_names::one_key;
 use crate::output::{key, plain};
-use engine::cluster::Node;
-use engine::diagnostic::Secrets;
-use engine::kafka::version::VersionSet;
-use reading::source::Span;
+use kraftlint_checks::diagnostic::Secrets;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_model::Node;
+use kraftlint_reading::source::Span;
 
 /// More rows do not fit on the screen.
 const MOST_ROWS: usize = 12;

@@ -5,7 +5,7 @@
 use std::io::{self, BufRead, Read as _, Write};
 
 use gen_lsp_types::json_rpc::Id;
-use reading::source::stand_in;
+use kraftlint_reading::source::stand_in;
 use serde::Deserialize;
 use serde_json::{Value, json};
 

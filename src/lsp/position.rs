@@ -3,7 +3,7 @@
 use gen_lsp_types::{Position, Range};
 use serde_json::Value;
 
-use reading::source::{File, Sources, Span, stand_in};
+use kraftlint_reading::source::{File, Sources, Span, stand_in};
 
 /// What an editor counts in a line.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use engine::cluster::Model;
-use engine::report::{Connection, Report};
-use reading::hash::{HashMap, HashSet};
-use reading::source::path;
+use kraftlint_checks::report::{Connection, Report};
+use kraftlint_model::Model;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::path;
 
 /// Some files and folders, and the files around them that may speak about them.
 #[derive(Debug, Default)]
@@ -57,7 +57,7 @@ pub(super) struct Ties<'r> {
 
 impl<'r> Ties<'r> {
     pub(super) fn new(report: &'r Report, model: &'r Model) -> Ties<'r> {
-        let name = |span: reading::source::Span| report.sources.name(span.file);
+        let name = |span: kraftlint_reading::source::Span| report.sources.name(span.file);
         let files = |files: &'r [String], connections: &'r [Connection]| {
             files.iter().map(String::as_str).chain(connections.iter().map(|connection| name(connection.span)))
         };
@@ -94,7 +94,7 @@ impl<'r> Ties<'r> {
     /// The folder of a file; the file itself if that is the top, or is shared by several clusters.
     fn place<'n>(&self, name: &'n str) -> &'n str {
         let folder = path::parent(name);
-        let is_own = |node: &engine::cluster::Node| node.folder == folder;
+        let is_own = |node: &kraftlint_model::Node| node.folder == folder;
         let is_above_nodes = self.model.setup(name) == folder && !self.model.nodes_near(name).any(is_own);
         if folder.is_empty() || is_above_nodes { name } else { folder }
     }

@@ -4,15 +4,15 @@ use gen_lsp_types::{PrepareRenamePlaceholder, PrepareRenameResult, WorkspaceEdit
 
 use super::cursor::Cursor;
 use crate::fix;
-use engine::cluster::Node;
-use engine::diagnostic::{Diagnostic, Edit, Severity};
-use engine::kafka::address;
-use engine::kafka::listener::Listener;
-use engine::kafka::voter::Voter;
-use engine::report::Report;
-use reading::sort::{Groups, Order as _};
-use reading::source::Span;
-use reading::text::Slice;
+use kraftlint_checks::diagnostic::{Diagnostic, Edit, Severity};
+use kraftlint_checks::report::Report;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_knowledge::kafka::listener::Listener;
+use kraftlint_knowledge::kafka::voter::Voter;
+use kraftlint_model::Node;
+use kraftlint_reading::sort::{Groups, Order as _};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Slice;
 
 /// What can be renamed.
 enum Subject<'s> {

@@ -18,7 +18,7 @@ use super::folder::Folder;
 use super::message::{self, Fault, Message};
 use super::{actions, completion, definition, hover, rename, uri};
 use crate::input::Input;
-use reading::source::path;
+use kraftlint_reading::source::path;
 
 /// A check that takes longer waits until the user pauses.
 const QUICK: Duration = Duration::from_millis(50);

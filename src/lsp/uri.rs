@@ -4,7 +4,7 @@ use gen_lsp_types::Uri;
 use percent_encoding::percent_decode_str;
 
 use crate::output::text;
-use reading::source::native;
+use kraftlint_reading::source::native;
 
 /// The path that `uri` names; `None` if it is not a file, such as a new document without a name.
 pub(super) fn path(uri: &Uri) -> Option<String> {

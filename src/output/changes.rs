@@ -1,11 +1,11 @@
 //! The effective values that fixes change, one line each.
 
 use super::{Views, plain};
-use engine::diagnostic::mask;
-use engine::effective::{Change, Value};
-use engine::kafka::catalog::{self, Scope, Type};
-use reading::source::Sources;
-use reading::text::HOLE;
+use kraftlint_checks::diagnostic::mask;
+use kraftlint_knowledge::kafka::catalog::{self, Scope, Type};
+use kraftlint_model::effective::{Change, Value};
+use kraftlint_reading::source::Sources;
+use kraftlint_reading::text::HOLE;
 
 /// The lines for `changes` between the files `before` and `after`. A value that may be a secret is only reported as changed.
 pub(crate) fn changes(changes: &[Change], before: &Sources, after: &Sources) -> Vec<String> {

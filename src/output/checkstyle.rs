@@ -8,8 +8,8 @@ use std::io;
 
 use super::xml::escape;
 use super::{Views, plain};
-use engine::diagnostic::Diagnostic;
-use engine::report::Report;
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_checks::report::Report;
 
 /// The Checkstyle release whose format this is; ESLint and Stylelint use the same number.
 const VERSION: &str = "4.3";

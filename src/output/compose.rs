@@ -9,14 +9,14 @@ use std::io;
 
 use super::text::{Audience, tamed};
 use super::{Views, plain};
-use engine::diagnostic::mask;
-use engine::path_base::PathBase;
-use reading::compose::{Problem, Resolved, Service};
-use reading::container::{MountKind, MountSource, Port, PortRange};
-use reading::gap::Gap;
-use reading::sort::Order as _;
-use reading::source::{Sources, Span, path};
-use reading::text::Text;
+use kraftlint_checks::diagnostic::mask;
+use kraftlint_checks::path_base::PathBase;
+use kraftlint_reading::compose::{Problem, Resolved, Service};
+use kraftlint_reading::container::{MountKind, MountSource, Port, PortRange};
+use kraftlint_reading::gap::Gap;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{Sources, Span, path};
+use kraftlint_reading::text::Text;
 use serde_json::{Map, Value, json};
 
 /// Writes `{"refused": …, "services": {…}}`, and `not_seen` if something could not be read.
@@ -164,18 +164,19 @@ fn service(s: &Service, path_base: &PathBase, views: &Views<'_>) -> Vec<Field> {
     if !s.environment.is_empty() {
         // A mapping has no order, so the names are sorted.
         let mut all: Vec<_> = s.environment.iter().collect();
-        let name = |v: &reading::container::Variable| {
+        let name = |v: &kraftlint_reading::container::Variable| {
             let is_secret = views.secrets.is_part_of_secret(v.name.as_str(), &v.name);
             if is_secret { mask::HIDDEN } else { v.name.as_str() }.to_owned()
         };
         all.order_by_key(|v| name(v));
         all.dedup_by_key(|v| name(v));
-        let value = |v: &reading::container::Variable| match &v.value {
+        let value = |v: &kraftlint_reading::container::Variable| match &v.value {
             Some(text) => views.secrets.value(v.name.as_str(), text.as_str(), &text.slice().spans()).into(),
             None => Value::Null,
         };
         let map: Map<String, Value> = all.iter().map(|v| (name(v), value(v))).collect();
-        let span = |v: &&reading::container::Variable| Some(v.value.as_ref().unwrap_or(&v.name).span());
+        let span =
+            |v: &&kraftlint_reading::container::Variable| Some(v.value.as_ref().unwrap_or(&v.name).span());
         add("environment", map.into(), all.iter().map(span).collect());
     }
     if !s.ports.is_empty() {
@@ -274,7 +275,7 @@ fn port(port: &Port) -> Vec<Value> {
     targets.map(|t| entry(t.into(), published(t))).collect()
 }
 
-fn volume(mount: &reading::container::Mount, path_base: &PathBase) -> Value {
+fn volume(mount: &kraftlint_reading::container::Mount, path_base: &PathBase) -> Value {
     let kind = match mount.kind {
         MountKind::Volume(Some(kind)) => kind,
         _ => "volume",
@@ -304,7 +305,7 @@ fn volume(mount: &reading::container::Mount, path_base: &PathBase) -> Value {
     Value::Object(map)
 }
 
-fn network(attachment: &reading::compose::Attachment) -> Value {
+fn network(attachment: &kraftlint_reading::compose::Attachment) -> Value {
     let mut map = Map::new();
     if !attachment.aliases.is_empty() {
         let aliases: Vec<&str> = attachment.aliases.iter().map(Text::as_str).collect();

@@ -4,8 +4,8 @@ use std::io;
 
 use super::full::sections::by_place;
 use super::{BOLD, Options, RESET, Views, paint, plain};
-use engine::diagnostic::Diagnostic;
-use engine::report::Report;
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_checks::report::Report;
 
 pub(super) fn write(report: &Report, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&report.sources);

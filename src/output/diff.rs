@@ -10,9 +10,9 @@ use similar::{DiffOp, DiffTag};
 
 use super::text::{Audience, tame};
 use super::{View, Views, plain};
-use engine::diagnostic::mask;
-use reading::hash::HashSet;
-use reading::source::{Sources, Span};
+use kraftlint_checks::diagnostic::mask;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::{Sources, Span};
 
 /// The most lines before and after a change.
 const CONTEXT: usize = 3;

@@ -12,12 +12,12 @@ use std::io;
 use super::{Options, Views, count, plain};
 use crate::members::Members;
 use crate::names::{ClusterNames, OTHER_CLIENTS};
-use engine::diagnostic::Code;
-use engine::report::Report;
-use engine::rules::join_names;
-use reading::hash::HashMap;
-use reading::sort::Order as _;
-use reading::source::FileId;
+use kraftlint_checks::diagnostic::Code;
+use kraftlint_checks::join_names;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::FileId;
 use sections::{Section, sections};
 
 pub(super) use page::Page;
@@ -84,14 +84,14 @@ mod tests {
     use super::super::Format;
     use super::super::tests::{find, render, three_hosts, two_hosts};
     use super::*;
-    use engine::cluster::{ClusterRef, Ref};
-    use engine::diagnostic::Diagnostic;
+    use kraftlint_checks::diagnostic::Diagnostic;
+    use kraftlint_model::{ClusterRef, Ref};
 
     #[test]
     fn places_beyond_the_limit_are_counted() {
         let mut report = two_hosts();
         let file = report.sources.add("many.properties", "a=1\n".repeat(600));
-        let places = (0..600).map(|line| reading::source::Span::new(file, 4 * line..4 * line + 1));
+        let places = (0..600).map(|line| kraftlint_reading::source::Span::new(file, 4 * line..4 * line + 1));
         let finding = report.diagnostics.remove(0);
         let alike = places.clone().fold(finding.clone(), |finding, place| finding.related(place, "here"));
         report.diagnostics = vec![alike];
@@ -108,7 +108,7 @@ mod tests {
         let mut report = Report::default();
         let file = report.sources.add("many.properties", "a=1\n".repeat(250));
         for line in 0..250 {
-            let place = reading::source::Span::new(file, 4 * line..4 * line + 1);
+            let place = kraftlint_reading::source::Span::new(file, 4 * line..4 * line + 1);
             let mut finding = Diagnostic::new(Code::KL501, place, "an unknown key");
             finding.help = format!("Rename it to b{line}.").into();
             report.diagnostics.push(finding);

@@ -8,9 +8,9 @@ use std::io;
 
 use super::text::{Audience, tame};
 use super::{Views, concise, lines};
-use engine::diagnostic::{Diagnostic, Severity};
-use engine::report::Report;
-use reading::source::Span;
+use kraftlint_checks::diagnostic::{Diagnostic, Severity};
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::Span;
 
 /// The maximum number of annotations of one kind per step.
 const MOST_ANNOTATIONS: usize = 10;

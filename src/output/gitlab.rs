@@ -10,8 +10,8 @@ use std::io;
 use serde::Serialize;
 
 use super::{Options, Views, plain, text};
-use engine::diagnostic::{Diagnostic, Severity, real_name};
-use engine::report::Report;
+use kraftlint_checks::diagnostic::{Diagnostic, Severity, real_name};
+use kraftlint_checks::report::Report;
 
 #[derive(Serialize)]
 struct Issue<'a> {

@@ -7,14 +7,14 @@
 //! and still shows its text. A file without findings is a passed test, which shows how much was checked. There
 //! are no times, so the same input gives the same bytes.
 
-use reading::hash::HashMap;
+use kraftlint_reading::hash::HashMap;
 use std::collections::BTreeSet;
 use std::io;
 
 use super::xml::escape;
 use super::{Views, plain};
-use engine::diagnostic::{Diagnostic, Severity};
-use engine::report::Report;
+use kraftlint_checks::diagnostic::{Diagnostic, Severity};
+use kraftlint_checks::report::Report;
 
 pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&report.sources);
@@ -115,7 +115,7 @@ mod tests {
     use super::super::Format;
     use super::super::tests::{render, two_hosts};
     use super::*;
-    use engine::file_note::FileNote;
+    use kraftlint_model::file_note::FileNote;
 
     fn read(path: &str) -> FileNote {
         FileNote { path: path.to_owned(), used: true, what: "server properties".to_owned() }

@@ -8,17 +8,17 @@ use super::text::{Audience, tame};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, capital, plain};
 use crate::pages;
-use engine::cluster::{Lookup, Model};
-use engine::diagnostic::Secrets;
-use engine::diagnostic::code::META;
-use engine::image::{Family, of_family};
-use engine::kafka::catalog::{self, ChangeKind, Def, DefaultValue, Scope, Type};
-use engine::kafka::history::{self, Step};
-use engine::kafka::setting::KafkaSettings;
-use engine::kafka::version::VersionSet;
-use engine::report::Report;
-use reading::source::Span;
-use reading::text::HOLE;
+use kraftlint_checks::diagnostic::Secrets;
+use kraftlint_checks::diagnostic::code::META;
+use kraftlint_checks::report::Report;
+use kraftlint_knowledge::image::{Family, of_family};
+use kraftlint_knowledge::kafka::catalog::{self, ChangeKind, Def, DefaultValue, Scope, Type};
+use kraftlint_knowledge::kafka::history::{self, Step};
+use kraftlint_knowledge::kafka::setting::KafkaSettings;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_model::{Lookup, Model};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::HOLE;
 
 /// Writes everything about `key`, which the user entered as `asked`.
 ///
@@ -529,7 +529,7 @@ pub(crate) fn here(key: &str, report: &Report, model: &Model) -> Here {
     }
 
     let line = |(what, names): &(String, Vec<&str>)| {
-        format!("Not set by {}: {what}.", plain(&engine::rules::join_names(names)))
+        format!("Not set by {}: {what}.", plain(&kraftlint_checks::join_names(names)))
     };
     Here { set: rows, unset: unset.iter().map(line).collect() }
 }

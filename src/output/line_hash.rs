@@ -1,9 +1,9 @@
 //! By what GitHub's code scanning knows a finding again: a hash of its line and what follows, as the action that uploads reports
 //! computes it (github/codeql-action, `src/fingerprints.ts`). Another value would only make it warn.
 
-use engine::diagnostic::Secrets;
-use reading::hash::HashMap;
-use reading::source::{File, FileEncoding, FileId, stand_in};
+use kraftlint_checks::diagnostic::Secrets;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{File, FileEncoding, FileId, stand_in};
 
 /// Characters that a hash is made of, blanks not counted.
 const BLOCK: usize = 100;
@@ -70,7 +70,7 @@ fn units(file: &File) -> (Vec<(u16, usize)>, Vec<usize>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use reading::source::Sources;
+    use kraftlint_reading::source::Sources;
 
     fn hashes(text: &str) -> Vec<Option<String>> {
         let mut sources = Sources::default();

@@ -5,13 +5,13 @@ use std::io;
 use super::text::{Audience, tamed};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, concise, count, plain};
-use engine::diagnostic::{Code, Diagnostic, Severity};
-use engine::report::Report;
-use engine::rules::log::{
+use kraftlint_checks::diagnostic::{Code, Diagnostic, Severity};
+use kraftlint_checks::log::{
     KnownLine, LogMask, OpenCauses, SizeLimits, TooLarge, findings_behind, open_causes, without_colours,
 };
-use reading::hash::HashSet;
-use reading::source::{Content, FileEncoding, without_mark};
+use kraftlint_checks::report::Report;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::{Content, FileEncoding, without_mark};
 
 /// A long log has more lines than anybody wants to read about.
 const MOST_LINES: usize = 3;

@@ -11,8 +11,8 @@ use super::summary::{Depth, Findings, NOT_CHECKED, Reader, Summary};
 use super::{Views, count, noun, plain};
 use crate::invocation::Invocation;
 use crate::names::Names;
-use engine::diagnostic::Severity;
-use engine::report::Report;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::report::Report;
 
 /// Characters that a comment on GitHub may have ("Body is too long (maximum is 65536 characters)"). Bytes are counted, of
 /// which there are never fewer; the rest is for the line that says how many are left out.

@@ -4,12 +4,11 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::fmt;
 
-use engine::diagnostic::{Code, Diagnostic, Severity};
-use engine::kafka::catalog::{self, Scope};
-use engine::report::{Client, Cluster, Node, Report};
-use reading::hash::HashMap;
-use reading::hash::HashSet;
-use reading::source::{FileId, Sources, Span};
+use kraftlint_checks::diagnostic::{Code, Diagnostic, Severity};
+use kraftlint_checks::report::{Client, Cluster, Node, Report};
+use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{FileId, Sources, Span};
 
 const BROKER_LIMIT: &str = "message.max.bytes";
 

@@ -51,11 +51,11 @@ use std::rc::Rc;
 
 use crate::invocation::Invocation;
 use crate::output::text::{Audience, tamed};
-use engine::diagnostic::{Diagnostic, Fix, Label, Secrets, Severity, mask, real_name};
-use engine::path_base::PathBase;
-use engine::report::Report;
+use kraftlint_checks::diagnostic::{Diagnostic, Fix, Label, Secrets, Severity, mask, real_name};
+use kraftlint_checks::path_base::PathBase;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::{File, FileId, Sources, Span, stand_in};
 use line_hash::LineHashes;
-use reading::source::{File, FileId, Sources, Span, stand_in};
 use text::is_control;
 
 pub(crate) use changes::changes;
@@ -395,11 +395,11 @@ impl<'r> View<'r> {
 #[cfg(test)]
 pub(crate) mod tests {
     use super::*;
-    use engine::cluster::{ClusterRef, Ref};
-    use engine::diagnostic::Code;
-    use engine::kafka::version::VersionSet;
-    use engine::mention::{Mention, marking};
-    use engine::report::{Cluster, Node};
+    use kraftlint_checks::diagnostic::Code;
+    use kraftlint_checks::report::{Cluster, Node};
+    use kraftlint_knowledge::kafka::version::VersionSet;
+    use kraftlint_model::mention::{Mention, marking};
+    use kraftlint_model::{ClusterRef, Ref};
 
     pub(crate) fn render(report: &Report, format: Format) -> String {
         let mut out = Vec::new();

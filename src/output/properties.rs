@@ -4,9 +4,9 @@ use std::io;
 
 use super::text::{Audience, tame};
 use super::{Views, plain};
-use engine::cluster::Model;
-use engine::report::{Node, Report, Setting};
-use reading::source::Span;
+use kraftlint_checks::report::{Node, Report, Setting};
+use kraftlint_model::Model;
+use kraftlint_reading::source::Span;
 
 /// The unknown part of a value in a [`Report`].
 const UNKNOWN: &str = "${…}";

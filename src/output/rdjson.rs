@@ -10,9 +10,9 @@ use serde::Serialize;
 
 use super::markdown::inline;
 use super::{Views, concise, lines, plain, text};
-use engine::diagnostic::{Diagnostic, Edit, Label, Safety, Severity, real_name};
-use engine::report::Report;
-use reading::source::Span;
+use kraftlint_checks::diagnostic::{Diagnostic, Edit, Label, Safety, Severity, real_name};
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::Span;
 
 /// reviewdog makes a link of any other `url`.
 const NO_LINK: &str = "";
@@ -144,9 +144,9 @@ mod tests {
 
     use super::super::Format;
     use super::super::tests::{find, render, two_hosts};
-    use engine::diagnostic::{Edit, Fix, Safety};
-    use engine::report::Report;
-    use reading::source::FileId;
+    use kraftlint_checks::diagnostic::{Edit, Fix, Safety};
+    use kraftlint_checks::report::Report;
+    use kraftlint_reading::source::FileId;
 
     fn parsed(report: &Report) -> Value {
         serde_json::from_str(&render(report, Format::Rdjson)).unwrap()

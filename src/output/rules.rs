@@ -9,9 +9,9 @@ use super::screen::{Screen, padded};
 use super::wrap::{width, wrap};
 use super::{BOLD, DIM, Options, RESET, page, paint};
 use crate::pages;
-use engine::diagnostic::code::META;
-use engine::diagnostic::themes::FOUNDING_RULES;
-use engine::diagnostic::{Code, Meta, Safety};
+use kraftlint_checks::diagnostic::code::META;
+use kraftlint_checks::diagnostic::themes::FOUNDING_RULES;
+use kraftlint_checks::diagnostic::{Code, Meta, Safety};
 
 /// Columns that a summary needs to be readable next to its rule. With fewer, it goes below the rule.
 const NARROWEST_SUMMARY: usize = 30;
@@ -114,7 +114,7 @@ pub(crate) fn json(out: &mut dyn io::Write) -> io::Result<()> {
             "summary": meta.summary,
             "severity": meta.severity.name(),
             "effect": meta.effect.name(),
-            "fix": meta.fix.map(|safety| if safety == engine::diagnostic::Safety::Safe { "safe" } else { "unsafe" }),
+            "fix": meta.fix.map(|safety| if safety == kraftlint_checks::diagnostic::Safety::Safe { "safe" } else { "unsafe" }),
         })
     });
     super::text::json(&rules.collect::<Vec<_>>(), true, out)

@@ -11,10 +11,10 @@ use serde_json::{Map, Value, json};
 use super::json::{PROGRAM_URN, urn};
 use super::{Views, lines, plain, text};
 use crate::pages;
-use engine::diagnostic::{Code, Diagnostic, Label, Severity, real_name};
-use engine::report::Report;
-use reading::sort::Order as _;
-use reading::source::Span;
+use kraftlint_checks::diagnostic::{Code, Diagnostic, Label, Severity, real_name};
+use kraftlint_checks::report::Report;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::Span;
 
 /// The URL of the specification's schema (OASIS, SARIF 2.1.0 Errata 01).
 const SCHEMA: &str =

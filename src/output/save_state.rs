@@ -9,8 +9,8 @@ use std::io;
 use super::text::{Audience, plain, tamed};
 use crate::invocation::{Command, Invocation};
 use crate::names::ClusterNames;
-use engine::report::Report;
-use engine::rules::save_state::{Blank, StateCommands, StateOutput};
+use kraftlint_checks::report::Report;
+use kraftlint_checks::save_state::{Blank, StateCommands, StateOutput};
 
 const FOLDER: &str = "kafka-state";
 

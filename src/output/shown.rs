@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use super::View;
-use engine::diagnostic::{Diagnostic, HelpPart, mask};
-use reading::comments;
+use kraftlint_checks::diagnostic::{Diagnostic, HelpPart, mask};
+use kraftlint_reading::comments;
 
 /// A finding is compared with this many words of a line. The others stay hidden.
 const MOST_WORDS: usize = 64;

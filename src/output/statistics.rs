@@ -5,9 +5,9 @@ use std::io;
 
 use super::noun;
 use super::{RESET, paint};
-use engine::diagnostic::{Code, Severity};
-use engine::report::Report;
-use reading::sort::Order as _;
+use kraftlint_checks::diagnostic::{Code, Severity};
+use kraftlint_checks::report::Report;
+use kraftlint_reading::sort::Order as _;
 
 /// Writes one line per rule, the most frequent first.
 ///

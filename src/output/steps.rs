@@ -3,10 +3,10 @@
 use super::commands::{Block, blocks};
 use super::plain;
 use crate::invocation::Invocation;
-use engine::diagnostic::{Code, Diagnostic, HelpPart, Severity};
-use reading::comments::template;
-use reading::sort::distinct;
-use reading::source::Sources;
+use kraftlint_checks::diagnostic::{Code, Diagnostic, HelpPart, Severity};
+use kraftlint_reading::comments::template;
+use kraftlint_reading::sort::distinct;
+use kraftlint_reading::source::Sources;
 
 /// `parts` as HTML: `escape` writes the lines and commands to paste, and `prose` the rest.
 pub(super) fn as_html(

@@ -9,9 +9,9 @@ use std::io;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Serialize;
 
-use engine::mention::unmarked;
-use reading::source::{native, stand_in};
-use reading::text::HOLE;
+use kraftlint_model::mention::unmarked;
+use kraftlint_reading::source::{native, stand_in};
+use kraftlint_reading::text::HOLE;
 
 /// `text` as one line without anything that moves the cursor, changes colours, hides or turns the direction of writing. An unknown
 /// part is shown as `…`, a mention as its long name, and a byte that is not UTF-8 as its Latin-1 character.

@@ -9,8 +9,8 @@ use super::text::{Audience, tame};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, paint, plain};
 use crate::upgrade::{Kind, NewDefault, Node, Upgrade};
-use engine::diagnostic::{Diagnostic, Severity};
-use engine::rules::join_names;
+use kraftlint_checks::diagnostic::{Diagnostic, Severity};
+use kraftlint_checks::join_names;
 
 /// Writes what `upgrade` changes.
 ///

@@ -1,7 +1,7 @@
 //! Asks for a review if unknown variables decide whether a node keeps its data directory.
 
 use super::pair::Pair;
-use engine::cluster::storage::disks::DataDir;
+use kraftlint_model::storage::disks::DataDir;
 
 pub(super) fn compare(pair: &mut Pair<'_, '_>) {
     let [old_dirs, new_dirs] = [pair.old, pair.new].map(|side| side.model().data_dirs(side.node));

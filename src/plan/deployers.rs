@@ -6,10 +6,10 @@ use super::difference::Difference;
 use super::parts::Comparison;
 use super::reviews::Reviews;
 use super::side::Snapshot;
-use engine::cluster::applied::{DEPLOYING_COMMANDS, DEPLOYING_VARIABLES};
-use engine::cluster::inputs::Content;
-use reading::hash::HashMap;
-use reading::text::Text;
+use kraftlint_model::applied::{DEPLOYING_COMMANDS, DEPLOYING_VARIABLES};
+use kraftlint_model::inputs::Content;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::text::Text;
 
 /// The words of each line, by its number.
 type Lines<'r> = BTreeMap<usize, Vec<&'r str>>;

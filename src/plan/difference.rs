@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use engine::subject::Subject;
-use reading::source::{Sources, Span};
+use kraftlint_model::subject::Subject;
+use kraftlint_reading::source::{Sources, Span};
 
 /// A setting, a variable or a part of the container that differs.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]

@@ -4,13 +4,12 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 use super::difference::Place;
-use engine::cluster::inputs::{Content, File};
-use reading::sort::Order as _;
-use reading::source::FileEncoding;
-use reading::source::{Sources, Span, path};
-use reading::text::Text;
-use reading::words::contains_any;
-use reading::{comment_signs, comments};
+use kraftlint_model::inputs::{Content, File};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{FileEncoding, Sources, Span, path};
+use kraftlint_reading::text::Text;
+use kraftlint_reading::words::contains_any;
+use kraftlint_reading::{comment_signs, comments};
 
 /// The kinds of files whose comments are known. In any other, such as one with a password, each byte counts.
 const WITH_COMMENTS: [&str; 19] = [

@@ -1,6 +1,6 @@
 //! Why a plan may be incomplete. What is unknown is only a doubt about a change if its source has changed.
 
-use reading::by_name;
+use kraftlint_reading::by_name;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::difference::Place;
@@ -9,14 +9,14 @@ use super::meaning::is_start_script;
 use super::pair::Pair;
 use super::parts::Comparison;
 use super::side::{Side, Snapshot};
-use engine::change::ClusterChange;
-use engine::cluster::inputs::File;
-use engine::cluster::{Model, Tool, deployer};
-use engine::diagnostic::{Code, Severity, mask};
-use engine::kafka::setting::Origin;
-use engine::subject::Subject;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Role, role_of};
+use kraftlint_checks::diagnostic::{Code, Severity, mask};
+use kraftlint_knowledge::kafka::setting::Origin;
+use kraftlint_model::change::ClusterChange;
+use kraftlint_model::inputs::File;
+use kraftlint_model::subject::Subject;
+use kraftlint_model::{Model, Tool, deployer};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{FileId, Role, role_of};
 
 /// Adds the doubts about a node as a whole, once all of its differences are known.
 pub(super) fn about_node(pair: &mut Pair<'_, '_>, comparison: &Comparison<'_, '_>) {

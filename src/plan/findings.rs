@@ -5,12 +5,12 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::members::Members;
-use engine::change::ClusterChange;
-use engine::cluster::ClusterRef;
-use engine::diagnostic::{Diagnostic, Severity};
-use engine::report::Report;
-use engine::rules::Revision;
-use reading::sort::Order as _;
+use kraftlint_checks::Revision;
+use kraftlint_checks::diagnostic::{Diagnostic, Severity};
+use kraftlint_checks::report::Report;
+use kraftlint_model::ClusterRef;
+use kraftlint_model::change::ClusterChange;
+use kraftlint_reading::sort::Order as _;
 
 /// The findings of one cluster, the most severe first.
 #[derive(Clone, Default)]

@@ -1,9 +1,9 @@
 //! What is left to do in the running cluster, once its nodes have the new files.
 
-use engine::diagnostic::{Code, Diagnostic, Severity};
-use engine::rules::join_names;
-use engine::rules::rollout::is_topic_edit;
-use reading::sort::distinct;
+use kraftlint_checks::diagnostic::{Code, Diagnostic, Severity};
+use kraftlint_checks::join_names;
+use kraftlint_checks::rollout::is_topic_edit;
+use kraftlint_reading::sort::distinct;
 
 /// Does its help come after the roll-out? A setting without effect does no harm meanwhile. A login does:
 /// nodes and clients may need it at once.

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use super::difference::{Difference, Kind, Place};
 use super::pair::Pair;
 use super::side::Side;
-use engine::cluster::handlers::Outcome;
-use engine::rules::join_names;
-use engine::subject::{Route, Subject};
-use reading::hash::HashSet;
-use reading::source::Span;
+use kraftlint_checks::join_names;
+use kraftlint_model::handlers::Outcome;
+use kraftlint_model::subject::{Route, Subject};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::Span;
 
 const ONLY_FOR_HANDLER: &str =
     "Kafka's settings do not change, but Ansible detects a change and restarts Kafka.";

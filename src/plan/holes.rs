@@ -1,7 +1,7 @@
 //! What stands in the files where a value is unknown. While that stays the same, so does the value.
 
-use reading::source::{Sources, Span};
-use reading::text::{HOLE, Text};
+use kraftlint_reading::source::{Sources, Span};
+use kraftlint_reading::text::{HOLE, Text};
 
 /// The variables and expressions behind the holes of `text`.
 pub(super) fn sources_of(sources: &Sources, text: &Text) -> Vec<String> {

@@ -7,13 +7,13 @@ use super::document::{Document, Edit, Line, first_difference};
 use super::pair::Pair;
 use super::parts::{Changed, Comparison};
 use super::side::Side;
-use engine::cluster::inputs::{Content, DEFINITION, ENCRYPTED};
-use engine::kafka::setting::{Origin, Setting};
-use engine::subject::Subject;
-use reading::hash::{HashMap, HashSet};
-use reading::sort::Order as _;
-use reading::source::{FileId, Span};
-use reading::text::Text;
+use kraftlint_knowledge::kafka::setting::{Origin, Setting};
+use kraftlint_model::inputs::{Content, DEFINITION, ENCRYPTED};
+use kraftlint_model::subject::Subject;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{FileId, Span};
+use kraftlint_reading::text::Text;
 
 /// Source: `VolumeHash` in Compose's `pkg/compose/hash.go`.
 const MAY_RECREATE_VOLUME: &str = "a volume's definition changes, so Compose will offer to recreate the volume, \

@@ -34,15 +34,15 @@ mod unfollowed;
 use std::collections::BTreeSet;
 
 use crate::invocation::{Command, Invocation};
-use engine::change::ClusterChange;
-use engine::diagnostic::{Diagnostic, Severity};
-use engine::mention::marking;
-use engine::report::Report;
-use engine::rules::rollout::{Comparable, Transition};
-use engine::rules::{Revision, join_names};
 use findings::{ByCluster, Findings, has_errors};
+use kraftlint_checks::diagnostic::{Diagnostic, Severity};
+use kraftlint_checks::report::Report;
+use kraftlint_checks::rollout::{Comparable, Transition};
+use kraftlint_checks::{Revision, join_names};
+use kraftlint_model::change::ClusterChange;
+use kraftlint_model::mention::marking;
+use kraftlint_reading::hash::HashSet;
 use nodes::Nodes;
-use reading::hash::HashSet;
 use rollout::Planner;
 use side::Snapshot;
 

@@ -8,12 +8,12 @@ use super::pair::Pair;
 use super::parts::Comparison;
 use super::side::Snapshot;
 use super::{container, doubts, inputs, meaning, settings};
-use engine::change::ClusterChange;
-use engine::cluster::{Node, NodeRef};
-use engine::mention::mention;
-use engine::rules::join_names;
-use engine::rules::rollout::Applying;
-use reading::hash::HashMap;
+use kraftlint_checks::join_names;
+use kraftlint_checks::rollout::Applying;
+use kraftlint_model::change::ClusterChange;
+use kraftlint_model::mention::mention;
+use kraftlint_model::{Node, NodeRef};
+use kraftlint_reading::hash::HashMap;
 
 /// The nodes of one cluster in both revisions.
 #[derive(Default)]

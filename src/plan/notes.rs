@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::nodes::Nodes;
-use engine::cluster::storage::disks::Disk;
-use engine::cluster::{Cluster, Model, Node, NodeRef};
-use engine::rules::join_names;
-use engine::rules::rollout::{Action, Order, Outage, Step, Transition};
-use reading::hash::HashSet;
-use reading::sort::distinct;
+use kraftlint_checks::join_names;
+use kraftlint_checks::rollout::{Action, Order, Outage, Step, Transition};
+use kraftlint_model::storage::disks::Disk;
+use kraftlint_model::{Cluster, Model, Node, NodeRef};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::sort::distinct;
 
 /// For a user who restarts the nodes by hand.
 pub(super) fn on_order(nodes: &Nodes<'_>, steps: &[Step<'_>]) -> Vec<String> {

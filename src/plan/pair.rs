@@ -7,15 +7,15 @@ use super::difference::{Difference, Kind, Values};
 use super::holes;
 use super::parts::Changed;
 use super::side::{Side, holds_secret};
-use engine::cluster::inputs::Takes;
-use engine::diagnostic::mask;
-use engine::effective::Value;
-use engine::kafka::setting::Origin;
-use engine::rules::join_names;
-use engine::rules::rollout::{Applying, Update};
-use engine::subject::Subject;
-use reading::source::Span;
-use reading::text::HOLE;
+use kraftlint_checks::diagnostic::mask;
+use kraftlint_checks::join_names;
+use kraftlint_checks::rollout::{Applying, Update};
+use kraftlint_knowledge::kafka::setting::Origin;
+use kraftlint_model::effective::Value;
+use kraftlint_model::inputs::Takes;
+use kraftlint_model::subject::Subject;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::HOLE;
 
 /// One node in both revisions, and the differences found so far.
 pub(super) struct Pair<'s, 'r> {

@@ -7,13 +7,13 @@ use super::difference::{Difference, Kind, Place, Shown, Values};
 use super::document::Document;
 use super::holes;
 use super::side::Snapshot;
-use engine::cluster::inputs::{Content, DEFINITION, Part, Parts, Takes};
-use engine::diagnostic::mask;
-use engine::subject::{Route, Subject};
-use reading::hash::HashMap;
-use reading::sort::distinct;
-use reading::source::Sources;
-use reading::text::Text;
+use kraftlint_checks::diagnostic::mask;
+use kraftlint_model::inputs::{Content, DEFINITION, Part, Parts, Takes};
+use kraftlint_model::subject::{Route, Subject};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::sort::distinct;
+use kraftlint_reading::source::Sources;
+use kraftlint_reading::text::Text;
 
 pub(super) static NO_PARTS: Parts = Parts::new();
 

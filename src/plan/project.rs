@@ -2,9 +2,9 @@
 
 use super::difference::Kind;
 use super::pair::Pair;
-use engine::cluster::project_name::ProjectName;
-use engine::effective::Value;
-use engine::subject::Subject;
+use kraftlint_model::effective::Value;
+use kraftlint_model::project_name::ProjectName;
+use kraftlint_model::subject::Subject;
 
 const PROJECT: &str = "the Compose project's name may change, in which case a node may start without its data; \
                        check the name with `docker compose ls` on each host";

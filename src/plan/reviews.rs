@@ -5,10 +5,10 @@
 use std::ops::RangeInclusive;
 
 use super::side::Snapshot;
-use engine::cluster::unfollowed::Review;
-use reading::comments::directive;
-use reading::hash::{HashMap, HashSet};
-use reading::source::Sources;
+use kraftlint_model::unfollowed::Review;
+use kraftlint_reading::comments::directive;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::Sources;
 
 /// The new comments in one file, each as the lines that it covers.
 pub(super) struct Reviews<'r>(Vec<&'r RangeInclusive<usize>>);

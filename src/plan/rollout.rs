@@ -6,12 +6,11 @@ use super::findings::{Findings, has_errors};
 use super::follow_ups;
 use super::nodes::Nodes;
 use super::notes;
-use engine::cluster::{Cluster, Node, NodeRef};
-use engine::diagnostic::About;
-use engine::diagnostic::{Code, Diagnostic, Effect, Severity};
-use engine::rules::rollout::{self, Action, Instructions, Order, Outage, Transition, is_harmless_repair};
-use engine::rules::{Revision, join_names};
-use reading::hash::HashSet;
+use kraftlint_checks::diagnostic::{About, Code, Diagnostic, Effect, Severity};
+use kraftlint_checks::rollout::{self, Action, Instructions, Order, Outage, Transition, is_harmless_repair};
+use kraftlint_checks::{Revision, join_names};
+use kraftlint_model::{Cluster, Node, NodeRef};
+use kraftlint_reading::hash::HashSet;
 
 /// What a change takes, the least first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -7,12 +7,12 @@ use std::collections::BTreeMap;
 use super::difference::{Difference, Kind, Shown, Values};
 use super::pair::Pair;
 use crate::upgrade::{NewDefault, new_defaults};
-use engine::cluster::{Lookup, Node};
-use engine::effective::Value;
-use engine::kafka::spelling::normalise;
-use engine::kafka::synonyms;
-use engine::kafka::version::VersionSet;
-use engine::subject::Subject;
+use kraftlint_knowledge::kafka::spelling::normalise;
+use kraftlint_knowledge::kafka::synonyms;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_model::effective::Value;
+use kraftlint_model::subject::Subject;
+use kraftlint_model::{Lookup, Node};
 
 /// The old and the new value of each key.
 type Table<'k> = BTreeMap<&'k str, (Value, Value)>;

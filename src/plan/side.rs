@@ -3,15 +3,15 @@
 use std::cell::{OnceCell, RefCell};
 
 use super::difference::{Kind, Shown};
-use engine::cluster::{Deployment, Model, Node, Process, Ref as _};
-use engine::diagnostic::{Secrets, mask};
-use engine::effective::{Program, Value, programs};
-use engine::kafka::catalog::{self, Scope, Type};
-use engine::report::Report;
-use engine::rules::Revision;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Sources, Span, path};
-use reading::text::Text;
+use kraftlint_checks::Revision;
+use kraftlint_checks::diagnostic::{Secrets, mask};
+use kraftlint_checks::report::Report;
+use kraftlint_knowledge::kafka::catalog::{self, Scope, Type};
+use kraftlint_model::effective::{Program, Value, programs};
+use kraftlint_model::{Deployment, Model, Node, Process, Ref as _};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{FileId, Sources, Span, path};
+use kraftlint_reading::text::Text;
 
 /// The fields of a container or an object whose values are names or amounts.
 const PLAIN_FIELDS: [&str; 19] = [

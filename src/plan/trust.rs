@@ -2,10 +2,10 @@
 
 use super::difference::Shown;
 use super::nodes::Nodes;
-use engine::cluster::Node;
-use engine::subject::Subject;
-use reading::hash::HashSet;
-use reading::source::path;
+use kraftlint_model::Node;
+use kraftlint_model::subject::Subject;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::path;
 
 /// A doubt if the nodes use TLS among themselves, and their keys change together with whom they trust.
 pub(super) fn doubt(nodes: &Nodes<'_>) -> Option<String> {

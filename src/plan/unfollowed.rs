@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use super::reviews::Reviews;
 use super::side::Snapshot;
-use engine::change::ClusterChange;
-use engine::cluster::NodeRef;
-use engine::cluster::unfollowed::{Line, Reason, Unfollowed};
-use engine::diagnostic::mask;
-use engine::rules::join_names;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{Sources, path};
-use reading::words::is_listed;
+use kraftlint_checks::diagnostic::mask;
+use kraftlint_checks::join_names;
+use kraftlint_model::NodeRef;
+use kraftlint_model::change::ClusterChange;
+use kraftlint_model::unfollowed::{Line, Reason, Unfollowed};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{Sources, path};
+use kraftlint_reading::words::is_listed;
 
 /// A longer line is not quoted.
 const LONGEST_LINE: usize = 200;

@@ -9,7 +9,7 @@ use crate::input::Input;
 use crate::output::html::{Page, prose, written};
 use crate::output::xml::text;
 use crate::output::{self, Format, Options, count, plain};
-use engine::report::Report;
+use kraftlint_checks::report::Report;
 
 pub(super) fn of(input: &Input, files: &[File]) -> Value {
     let (report, _) = input.lint();

@@ -4,9 +4,9 @@ use serde_json::{Value, json};
 
 use crate::output::html::Controls;
 use crate::output::xml::{escape, text};
-use engine::diagnostic::code::META;
-use engine::diagnostic::{Code, Diagnostic};
-use reading::source::{Sources, Span, fs};
+use kraftlint_checks::diagnostic::code::META;
+use kraftlint_checks::diagnostic::{Code, Diagnostic};
+use kraftlint_reading::source::{Sources, Span, fs};
 
 pub(super) struct Buttons<'s> {
     /// `None` if the report is not about the files in the editor.

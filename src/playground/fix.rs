@@ -12,8 +12,8 @@ use crate::output::capital;
 use crate::output::diff::Patch;
 use crate::output::html::{Page, prose, written};
 use crate::output::xml::{escape, text};
-use engine::diagnostic::{Diagnostic, Safety};
-use reading::sort::distinct;
+use kraftlint_checks::diagnostic::{Diagnostic, Safety};
+use kraftlint_reading::sort::distinct;
 
 pub(super) fn preview(input: &Input, fingerprints: &str, files: &[File]) -> Result<Value, Failure> {
     let (report, model) = input.lint();

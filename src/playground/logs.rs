@@ -6,10 +6,10 @@ use crate::input::Input;
 use crate::output::html::{Controls as _, prose};
 use crate::output::xml::text;
 use crate::output::{self, Options, plain};
-use engine::diagnostic::Severity;
-use engine::report::Report;
-use engine::rules::log::{SizeLimits, faults_in, findings_behind};
-use reading::source::Span;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::log::{SizeLimits, faults_in, findings_behind};
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::Span;
 
 pub(super) struct Explanation {
     title: String,
@@ -90,5 +90,8 @@ impl Explanation {
 
 /// Loads the model again, because a report does not keep its clusters.
 fn size_limits(input: &Input) -> SizeLimits {
-    SizeLimits::of(engine::cluster::load(&input.disk(), &input.roots, &input.settings), &input.settings)
+    SizeLimits::of(
+        kraftlint_engine::loading::load(&input.disk(), &input.roots, &input.settings),
+        &input.settings,
+    )
 }

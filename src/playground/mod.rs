@@ -20,9 +20,9 @@ use crate::input::{Input, Overrides, open};
 use crate::output::html::written;
 use crate::output::{self, Format, Options};
 use crate::paths::is_named_like_log;
-use engine::kafka::version::{Release, VersionSet};
-use engine::settings::Detail;
-use reading::source::fs;
+use kraftlint_checks::settings::Detail;
+use kraftlint_knowledge::kafka::version::{Release, VersionSet};
+use kraftlint_reading::source::fs;
 
 const GUESS: &str = "The names of pasted files are guesses. Give them their real names if one file refers to another, \
                      or if they share a folder.";

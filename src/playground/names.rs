@@ -2,7 +2,7 @@
 
 use super::File;
 use crate::input::pasted::unnamed;
-use reading::source::path;
+use kraftlint_reading::source::path;
 
 /// Returns the name of each file. It is empty for pasted text that only has comments.
 pub(super) fn of(files: &[File]) -> Vec<String> {

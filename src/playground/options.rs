@@ -1,9 +1,9 @@
 //! Advice is written for the program. Where it needs the command line, the page says what to do instead.
 
 use crate::output::html::prose;
-use engine::diagnostic::{Diagnostic, ProgramOption};
-use engine::report::Report;
-use reading::sort::distinct;
+use kraftlint_checks::diagnostic::{Diagnostic, ProgramOption};
+use kraftlint_checks::report::Report;
+use kraftlint_reading::sort::distinct;
 
 /// One note for each option that the findings need, as HTML.
 pub(super) fn notes(report: &Report) -> String {

@@ -8,8 +8,8 @@ use crate::example::THREE_HOSTS;
 use crate::output::capital;
 use crate::output::xml::text;
 use crate::pages;
-use engine::diagnostic::Code;
-use engine::diagnostic::themes::FOUNDING_RULES;
+use kraftlint_checks::diagnostic::Code;
+use kraftlint_checks::diagnostic::themes::FOUNDING_RULES;
 
 /// That of the README, then the wrong files on the page of each founding check.
 pub(super) fn examples() -> Vec<Value> {

@@ -4,7 +4,7 @@
 
 use std::fmt::Write as _;
 
-use engine::diagnostic::Code;
+use kraftlint_checks::diagnostic::Code;
 
 use crate::harness::support::case::Case;
 use crate::harness::support::run;

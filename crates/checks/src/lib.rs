@@ -7,7 +7,33 @@
 //! - `run` calls the rules, assesses their findings and builds the report. Start with `run/examine.rs`.
 
 mod base;
-pub mod rules;
+mod rules;
 mod run;
 
+pub use base::context::health::Health;
+pub use base::context::revision::Revision;
+pub use base::english::join_names;
 pub use base::{diagnostic, nested, path_base, policy, report, settings};
+pub use run::examine::{examine, examine_since, survey};
+pub use run::log;
+pub use run::passed_secrets::{hide_passed_secrets, hide_secret_variables, hide_secrets_of};
+
+/// What `kraftlint changes` makes its plan of.
+pub mod rollout {
+    pub use crate::base::changes::order::Order;
+    pub use crate::base::changes::transition::{Action, Step, Transition};
+    pub use crate::base::platform::applying::{Applying, Update};
+    pub use crate::base::wording::instructions::Instructions;
+    pub use crate::rules::changes::erases_data::restart::has_data_at_stake;
+    pub use crate::rules::changes::fault_repaired::is_harmless_repair;
+    pub use crate::rules::changes::no_effect::created_topics::is_topic_edit;
+    pub use crate::rules::changes::rollout::Outage;
+    pub use crate::run::unparsed::Comparable;
+}
+
+/// What `kraftlint state` makes its script of.
+pub mod save_state {
+    pub use crate::base::shell_word::quoted;
+    pub use crate::base::wording::save_state::commands::{StateCommands, StateOutput, commands};
+    pub use crate::base::wording::save_state::preamble::{Blank, Preamble};
+}

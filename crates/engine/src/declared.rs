@@ -3,10 +3,10 @@
 
 use std::cmp::Reverse;
 
-use checks::settings::{ClusterGroup, Release, Settings};
-use reading::compose::ProjectFiles;
-use reading::hash::HashSet;
-use reading::sort::Order as _;
+use kraftlint_checks::settings::{ClusterGroup, Release, Settings};
+use kraftlint_reading::compose::ProjectFiles;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::sort::Order as _;
 
 /// See the module's documentation.
 #[derive(Default)]

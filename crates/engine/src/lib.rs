@@ -1,22 +1,17 @@
 //! The entry point [`lint`], which loads the files, checks the model, and tries the proposed fixes in memory.
 //!
-//! The command line reaches the inner packages through this one. Other programs should depend on the package `kraftlint`.
+//! Other programs should depend on the package `kraftlint`.
 
-pub mod cluster;
 mod declared;
 pub mod fixes;
+pub mod loading;
 
-pub use checks::{diagnostic, nested, path_base, policy, report, rules, settings};
-pub use knowledge::{certificate, image, kafka, neighbour, script};
-pub use load::{is_in_data_folder, is_report};
-pub use model::{change, connections, effective, file_note, handling, homes, mention, started, subject};
-
-use cluster::Model;
-use model::stage::ReplacedValues;
-use reading::source::Files;
-use report::Report;
-use rules::{Health, Revision};
-use settings::{Settings, Survey};
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::{Settings, Survey};
+use kraftlint_checks::{Health, Revision};
+use kraftlint_model::Model;
+use kraftlint_model::stage::ReplacedValues;
+use kraftlint_reading::source::Files;
 
 /// Checks everything below `roots` (paths as the user gave them). Returns the report, and the model for questions that the report does
 /// not answer. Never fails or panics: invalid input leads to findings.
@@ -39,9 +34,9 @@ pub fn lint_since(
     settings: &Settings,
 ) -> Revision {
     let examine = |settings: &Settings| {
-        rules::examine_since(
+        kraftlint_checks::examine_since(
             before,
-            cluster::load_since(before.map(Revision::side), files, roots, settings),
+            loading::load_since(before.map(Revision::side), files, roots, settings),
             settings,
         )
     };
@@ -69,15 +64,15 @@ pub fn lint_since(
 
 /// Loads the clusters around the checked paths, so that a fix can avoid the lines that those clusters depend on.
 pub fn survey(files: &dyn Files, roots: &[String], settings: &Settings) -> Survey {
-    rules::survey(cluster::load(files, roots, settings), settings)
+    kraftlint_checks::survey(loading::load(files, roots, settings), settings)
 }
 
 /// Loads and checks the old revision of a comparison. Its fixes are not tried.
 pub fn earlier(files: &dyn Files, roots: &[String], settings: &Settings) -> Revision {
     let settings = &mut settings.clone();
     settings.run.is_compared = true;
-    let mut then = rules::examine_since(None, cluster::load(files, roots, settings), settings);
+    let mut then = kraftlint_checks::examine_since(None, loading::load(files, roots, settings), settings);
     // A run without findings does not mark its secrets, but a comparison prints values of the old revision.
-    rules::hide_passed_secrets(&then.model, &mut then.report.sources);
+    kraftlint_checks::hide_passed_secrets(&then.model, &mut then.report.sources);
     then
 }

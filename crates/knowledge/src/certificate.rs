@@ -2,9 +2,9 @@
 //!
 //! Follows RFC 2818 as Java's `HostnameChecker` does, and uses that class's error messages.
 
-use reading::source::path;
-use reading::text::Text;
-use reading::wildcard;
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::Text;
+use kraftlint_reading::wildcard;
 use std::net::IpAddr;
 
 /// The names in a certificate.

@@ -1,4 +1,4 @@
-//! Builds the [list of commands](model::commands) in scripts, pipelines and containers.
+//! Builds the [list of commands](kraftlint_model::commands) in scripts, pipelines and containers.
 //!
 //! Earlier phases get the same parsed commands from `reader.routines` and `reader.scripts_with`.
 
@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use crate::shared::known_starts;
 use crate::shared::prelude::*;
-use model::Platform;
-use model::commands::Origin;
-use reading::source::role_of;
+use kraftlint_model::Platform;
+use kraftlint_model::commands::Origin;
+use kraftlint_reading::source::role_of;
 
 /// A step in YAML is only parsed if it has a word of a command that somebody asks for.
 const SIGNS: [&[&str]; 5] = [

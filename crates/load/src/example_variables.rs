@@ -4,8 +4,8 @@
 
 use crate::shared::examples::{as_dotenv_example, example_of, lacks_env_file, variable_at_start};
 use crate::shared::prelude::*;
-use reading::dotenv;
-use reading::text::HOLE;
+use kraftlint_reading::dotenv;
+use kraftlint_reading::text::HOLE;
 
 pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
     let mut examples = HashMap::default();

@@ -2,7 +2,7 @@
 //! the values of their variables.
 
 use crate::shared::prelude::*;
-use reading::text::HOLE;
+use kraftlint_reading::text::HOLE;
 
 pub(crate) fn add(sources: &Sources, model: &mut Model) {
     let mut hole_sources = HashMap::default();

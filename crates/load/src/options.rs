@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use knowledge::image::Family;
-use knowledge::kafka::version::VersionSet;
-use model::ClusterGroup;
-use model::caveats::Caveats;
-use model::change::Side;
-use reading::compose;
-use reading::source::render::{Release, Renderer};
-use reading::source::{Nearest, StateFolder, Unchanged};
+use kraftlint_knowledge::image::Family;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_model::ClusterGroup;
+use kraftlint_model::caveats::Caveats;
+use kraftlint_model::change::Side;
+use kraftlint_reading::compose;
+use kraftlint_reading::source::render::{Release, Renderer};
+use kraftlint_reading::source::{Nearest, StateFolder, Unchanged};
 
 /// The settings that change the model.
 #[derive(Debug, Clone, Copy)]
@@ -62,7 +62,7 @@ pub struct Local<'s> {
 }
 
 impl<'s> Options<'s> {
-    /// The options for something with these [homes](model::homes).
+    /// The options for something with these [homes](kraftlint_model::homes).
     pub(crate) fn at<'p>(&self, places: impl IntoIterator<Item = &'p str>) -> Local<'s> {
         if self.own_releases.is_empty() {
             return *self.nested.among(places).unwrap_or(&self.top);

@@ -2,10 +2,10 @@
 //! folder are given.
 
 use crate::shared::prelude::*;
-use model::Aspect;
-use model::caveats::Extent;
-use model::doubts::{About, Cause, Doubt, Target};
-use reading::compose::Problem;
+use kraftlint_model::Aspect;
+use kraftlint_model::caveats::Extent;
+use kraftlint_model::doubts::{About, Cause, Doubt, Target};
+use kraftlint_reading::compose::Problem;
 
 const EXCERPT: &str = "only part of its file is shown";
 

@@ -11,9 +11,9 @@ use crate::{
     release, saved_state, select, setup_scripts, size_limits, source_files, start_environments, test_data,
     unknown_variables, unread, working_directories,
 };
-use model::finished::View;
-use model::{Loaded, Places};
-use reading::source::Filtered;
+use kraftlint_model::finished::View;
+use kraftlint_model::{Loaded, Places};
+use kraftlint_reading::source::Filtered;
 
 /// Reads everything below `roots` and builds the model.
 pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loaded {

@@ -2,14 +2,14 @@
 
 use crate::shared::examples::example_of;
 use crate::shared::prelude::*;
-use knowledge::image::Family;
-use knowledge::image::scripts::start_scripts;
-use knowledge::neighbour::connect;
-use knowledge::script::Created;
-use model::{Absent, Paths};
-use reading::compose::{self, Problem};
-use reading::container::MountKind;
-use reading::source::has_ignore_pattern;
+use kraftlint_knowledge::image::Family;
+use kraftlint_knowledge::image::scripts::start_scripts;
+use kraftlint_knowledge::neighbour::connect;
+use kraftlint_knowledge::script::Created;
+use kraftlint_model::{Absent, Paths};
+use kraftlint_reading::compose::{self, Problem};
+use kraftlint_reading::container::MountKind;
+use kraftlint_reading::source::has_ignore_pattern;
 
 /// Looks at these paths.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> Paths {

@@ -3,9 +3,9 @@
 //! This phase only runs if two revisions are compared, and after all scripts and pipelines have been opened.
 
 use crate::shared::prelude::*;
-use model::DeploymentRef;
-use model::deploy::Deploy;
-use model::project_name::WorkingDirectory;
+use kraftlint_model::DeploymentRef;
+use kraftlint_model::deploy::Deploy;
+use kraftlint_model::project_name::WorkingDirectory;
 
 pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
     let projects = model.compose.project_names.keys();

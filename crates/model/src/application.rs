@@ -1,9 +1,9 @@
 //! What the source code and build files of client applications show, such as their libraries and the Kafka features that they use.
 
-use knowledge::neighbour::library::{Library, Misplaced};
-use knowledge::script::Request;
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_knowledge::neighbour::library::{Library, Misplaced};
+use kraftlint_knowledge::script::Request;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// What the code and the build files of a client say.
 #[derive(Debug, Default)]

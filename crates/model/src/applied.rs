@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use crate::inputs::Parts;
 use crate::unfollowed::Unfollowed;
-use reading::hash::{HashMap, HashSet};
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// A controller that applies what is merged.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

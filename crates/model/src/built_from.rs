@@ -1,6 +1,6 @@
 //! The folders from which the images of applications are built.
 
-use reading::hash::HashSet;
+use kraftlint_reading::hash::HashSet;
 
 /// What the services that are no nodes say about the origin of their images.
 #[derive(Debug, Default)]

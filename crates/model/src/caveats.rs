@@ -2,7 +2,7 @@
 
 use crate::doubts::Doubt;
 use crate::witness::Evidence;
-use reading::hash::HashMap;
+use kraftlint_reading::hash::HashMap;
 
 /// Those of a run. Files on a disk have none.
 #[derive(Debug, Clone, Default)]

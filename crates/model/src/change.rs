@@ -6,8 +6,8 @@ use crate::node::Node;
 use crate::pairing::is_superseded;
 use crate::table::{ClusterRef, NodeRef, Table};
 use crate::tables::{Cluster, Clusters, Model, cluster_of};
-use reading::hash::{HashMap, HashSet};
-use reading::source::Sources;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::Sources;
 
 pub use crate::pairing::pair;
 

@@ -5,14 +5,14 @@ use std::sync::Arc;
 use crate::application::Application;
 use crate::deployment::{Deployment, Process};
 use crate::table::ProcessRef;
-use knowledge::kafka::catalog::Scope;
-use knowledge::kafka::placeholder;
-use knowledge::kafka::setting::KafkaSettings;
-use knowledge::kafka::version::VersionSet;
-use knowledge::script::{Call, CreateTopic};
-use reading::gap::Gap;
-use reading::source::{FileId, Span};
-use reading::text::Text;
+use kraftlint_knowledge::kafka::catalog::Scope;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_knowledge::kafka::setting::KafkaSettings;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_knowledge::script::{Call, CreateTopic};
+use kraftlint_reading::gap::Gap;
+use kraftlint_reading::source::{FileId, Span};
+use kraftlint_reading::text::Text;
 
 /// The kind of client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

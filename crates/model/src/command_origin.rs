@@ -1,6 +1,6 @@
 //! The kind of file that a command is written in.
 
-use reading::source::is_makefile;
+use kraftlint_reading::source::is_makefile;
 
 /// The kinds of place.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]

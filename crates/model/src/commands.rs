@@ -4,7 +4,7 @@
 pub use crate::command_origin::Origin;
 use crate::scripts::Start;
 use crate::tables::Model;
-use knowledge::script::{Command, Script};
+use kraftlint_knowledge::script::{Command, Script};
 
 impl Model {
     /// All scripts, steps of pipelines and commands of containers, without their messages.

@@ -6,8 +6,8 @@ use crate::scripts::Start;
 use crate::stage::Stages;
 use crate::table::DeploymentRef;
 use crate::unknown_variable::UnknownVariable;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Span};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{FileId, Span};
 
 /// What loading has found out about the Compose projects.
 #[derive(Debug, Default)]

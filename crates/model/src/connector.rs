@@ -1,12 +1,12 @@
 //! The connectors that Connect workers run.
 
 use crate::table::ProcessRef;
-use knowledge::kafka::class;
-use knowledge::neighbour::connect::{RENAMED_IN_DEBEZIUM_2, has_own_clients};
-use knowledge::script::Envelope;
-use reading::json_object::Object;
-use reading::properties::Properties;
-use reading::text::Text;
+use kraftlint_knowledge::kafka::class;
+use kraftlint_knowledge::neighbour::connect::{RENAMED_IN_DEBEZIUM_2, has_own_clients};
+use kraftlint_knowledge::script::Envelope;
+use kraftlint_reading::json_object::Object;
+use kraftlint_reading::properties::Properties;
+use kraftlint_reading::text::Text;
 
 /// The settings of one connector.
 #[derive(Debug)]

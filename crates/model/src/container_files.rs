@@ -4,9 +4,9 @@ use crate::deployment::Process;
 use crate::node::Node;
 use crate::table::ProcessRef;
 use crate::tables::Model;
-use knowledge::image::dockerfile::Built;
-use reading::container::Mount;
-use reading::text::Text;
+use kraftlint_knowledge::image::dockerfile::Built;
+use kraftlint_reading::container::Mount;
+use kraftlint_reading::text::Text;
 
 impl Model {
     /// The image whose users, folders and programs the container has: the one that is pulled, or the base of a

@@ -1,6 +1,6 @@
 //! The deletions that the user has accepted. Something that was deleted has no line for an ignore comment, so a separate file lists it.
 
-use reading::source::path;
+use kraftlint_reading::source::path;
 
 /// The name of such a file. Its lines read `KL971 prod/orders: reason`.
 pub const LIST: &str = ".kraftlint-deletions";

@@ -1,6 +1,6 @@
 //! The scripts, units, targets and jobs that deploy a node, and the commands in them that delete its data.
 
-use reading::source::Span;
+use kraftlint_reading::source::Span;
 
 /// A routine that leaves a node running, with the routines that it calls. Tests and resets are not deploys.
 #[derive(Debug)]

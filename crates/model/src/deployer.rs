@@ -3,7 +3,7 @@
 use crate::applied::{Placed, Target};
 use crate::node::Node;
 use crate::tables::Model;
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 
 pub use crate::applied::Deployer;
 

@@ -11,14 +11,14 @@ use crate::kubernetes::resources::Resources;
 use crate::launch::StackDeploy;
 use crate::start_environment::StartEnvironment;
 use crate::started::Started;
-use knowledge::image::dockerfile::{self, Built};
-use knowledge::script::{self, ScramUser, Script};
-use reading::compose::{Build, Dependency, HealthLimits, Network, Problem, Volume};
-use reading::container::{Mount, OtherOption, Switches, Variable, Words};
-use reading::gap::Gap;
-use reading::hash::{HashMap, HashSet};
-use reading::source::FileId;
-use reading::text::Text;
+use kraftlint_knowledge::image::dockerfile::{self, Built};
+use kraftlint_knowledge::script::{self, ScramUser, Script};
+use kraftlint_reading::compose::{Build, Dependency, HealthLimits, Network, Problem, Volume};
+use kraftlint_reading::container::{Mount, OtherOption, Switches, Variable, Words};
+use kraftlint_reading::gap::Gap;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::FileId;
+use kraftlint_reading::text::Text;
 
 /// Who starts the processes of a deployment.
 #[derive(Debug, Default)]
@@ -54,10 +54,10 @@ impl Platform {
     }
 
     /// How it reads a size of memory.
-    pub fn units(&self) -> reading::size::Units {
+    pub fn units(&self) -> kraftlint_reading::size::Units {
         match self {
-            Platform::Kubernetes(_) => reading::size::Units::Kubernetes,
-            _ => reading::size::Units::Docker,
+            Platform::Kubernetes(_) => kraftlint_reading::size::Units::Kubernetes,
+            _ => kraftlint_reading::size::Units::Docker,
         }
     }
 }

@@ -5,9 +5,9 @@ use std::sync::OnceLock;
 
 use crate::node::Node;
 use crate::table::{ClusterRef, DeploymentRef, NodeRef};
-use reading::hash::HashMap;
-use reading::sort::Order as _;
-use reading::source::{FileId, Span};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{FileId, Span};
 
 /// The keys on which the founding checks rely.
 pub const KEYS: [&str; 11] = [

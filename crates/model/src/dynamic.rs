@@ -1,7 +1,7 @@
 //! Dynamic broker settings, which commands store in a running cluster.
 
 use crate::tables::Model;
-use knowledge::script::{DynamicSetting, dynamic_settings};
+use kraftlint_knowledge::script::{DynamicSetting, dynamic_settings};
 
 impl Model {
     /// The dynamic broker settings that the commands of all scripts and containers set.

@@ -1,7 +1,7 @@
 //! What the entrypoint of a container's image receives, apart from settings.
 
-use reading::container::Variable;
-use reading::source::Span;
+use kraftlint_reading::container::Variable;
+use kraftlint_reading::source::Span;
 
 /// A container that runs its image's own entrypoint, with nothing in between that changes the environment.
 #[derive(Debug)]

@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 
 use crate::table::NodeRef;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Span};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{FileId, Span};
 
 /// The name of the folder that has them, with one folder for each node.
 pub const FOLDER: &str = "kraftlint-nodes";

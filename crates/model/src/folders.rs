@@ -3,9 +3,9 @@
 use crate::node::Node;
 use crate::table::NodeRef;
 use crate::tables::Model;
-use reading::by_name;
-use reading::hash::HashMap;
-use reading::source::path;
+use kraftlint_reading::by_name;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::path;
 
 impl Model {
     /// The *setup* of a file: the nearest folder above it that contains nodes, directly or in a subfolder.

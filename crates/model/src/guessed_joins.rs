@@ -1,7 +1,7 @@
 //! Clusters whose nodes are only assumed to belong together, because their files list the same voter.
 
 use crate::{Cluster, Model, NodeRef};
-use reading::sort::Groups;
+use kraftlint_reading::sort::Groups;
 
 impl Model {
     /// The groups of nodes that would each be a cluster without the assumption that a shared voter joins them. Most clusters have a single one.

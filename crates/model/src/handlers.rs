@@ -1,8 +1,8 @@
 //! What Ansible's tasks leave on a host, and which restarts they trigger. Ansible runs a handler whenever its task changes something,
 //! even if that is only a comment in a file.
 
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// What one round of a task leaves on a host.
 #[derive(Debug)]

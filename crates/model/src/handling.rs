@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::deploy::Deploy;
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// How a node is deployed and started. Apart from `erasure_at_start`, it is only collected when two revisions are compared.
 #[derive(Debug, Default)]

@@ -4,9 +4,9 @@ use crate::kubernetes::pod::Pod;
 use crate::probe::{Action, Probe};
 use crate::table::ProcessRef;
 use crate::tables::Model;
-use knowledge::script::{Command, Script};
-use reading::container::Words;
-use reading::text::Text;
+use kraftlint_knowledge::script::{Command, Script};
+use kraftlint_reading::container::Words;
+use kraftlint_reading::text::Text;
 
 /// A health check or a probe.
 #[derive(Debug, Clone, Copy)]

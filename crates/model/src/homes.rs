@@ -2,7 +2,7 @@
 //! shared base file may be above the folder that uses it.
 
 use crate::{Node, Process};
-use reading::source::{FileId, Sources};
+use kraftlint_reading::source::{FileId, Sources};
 
 /// For a rendered file, its variant comes before its template.
 pub fn of_file(sources: &Sources, file: FileId) -> impl Iterator<Item = &str> {

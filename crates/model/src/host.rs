@@ -3,11 +3,11 @@
 use crate::firewall::rules::Firewall;
 use crate::handlers::Outcome;
 use crate::table::DeploymentRef;
-use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use reading::hash::{HashMap, HashSet};
-use reading::jinja::StandIn;
-use reading::source::{Span, path};
-use reading::text::Text;
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::jinja::StandIn;
+use kraftlint_reading::source::{Span, path};
+use kraftlint_reading::text::Text;
 
 /// A machine that gets its files from a template. Its folders do not exist: they are where the finished files would be.
 #[derive(Debug, Clone)]

@@ -6,8 +6,8 @@ use crate::neighbour::Neighbour;
 use crate::node::Node;
 use crate::table::{DeploymentRef, ProcessRef};
 use crate::tables::Model;
-use knowledge::script;
-use reading::source::path;
+use kraftlint_knowledge::script;
+use kraftlint_reading::source::path;
 
 /// What belongs to a deployment.
 pub trait Deployed: Copy {

@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::subject::Subject;
-use reading::source::{self, FileId, Sources, Span};
-use reading::text::Text;
+use kraftlint_reading::source::{self, FileId, Sources, Span};
+use kraftlint_reading::text::Text;
 
 /// The name of the part for all that is encrypted. If it differs, nobody can say what has changed.
 pub const ENCRYPTED: &str = "encrypted variables";

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use reading::container::Port;
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::container::Port;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// What the user wrote once: a service of Compose, a StatefulSet, a `docker run`.
 #[derive(Debug)]

@@ -1,8 +1,8 @@
 //! The JAAS file of a JVM: which option names it, and which sections it has.
 
-use knowledge::kafka::jaas::{self, Section};
-use reading::comments;
-use reading::text::Text;
+use kraftlint_knowledge::kafka::jaas::{self, Section};
+use kraftlint_reading::comments;
+use kraftlint_reading::text::Text;
 
 /// The JAAS file that the JVM of a node reads.
 #[derive(Debug)]

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use reading::compose::ComposeOnly;
-use reading::hash::HashMap;
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::compose::ComposeOnly;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// What is known about the start of one project.
 #[derive(Debug, Default)]

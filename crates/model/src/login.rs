@@ -5,12 +5,12 @@
 //! `user_alice="…"`. With SCRAM they are in the cluster's metadata, which no file shows.
 
 use crate::node::Node;
-use knowledge::image::{self, Family, Purpose};
-use knowledge::kafka::jaas::{self, Entry};
-use knowledge::kafka::list;
-use knowledge::kafka::listener::PROTOCOLS;
-use knowledge::kafka::setting::Setting;
-use reading::text::{Holes as _, Slice, Slices};
+use kraftlint_knowledge::image::{self, Family, Purpose};
+use kraftlint_knowledge::kafka::jaas::{self, Entry};
+use kraftlint_knowledge::kafka::list;
+use kraftlint_knowledge::kafka::listener::PROTOCOLS;
+use kraftlint_knowledge::kafka::setting::Setting;
+use kraftlint_reading::text::{Holes as _, Slice, Slices};
 
 const PLAIN_MODULE: &str = "org.apache.kafka.common.security.plain.PlainLoginModule";
 const ENABLED: &str = "sasl.enabled.mechanisms";

@@ -1,7 +1,7 @@
 //! What a node's settings show about the machine that it runs on: its address and its ports.
 
 use crate::node::Node;
-use knowledge::kafka::address;
+use kraftlint_knowledge::kafka::address;
 
 impl Node {
     /// The address at which other machines find the node, if its settings have one.

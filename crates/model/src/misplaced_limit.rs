@@ -2,8 +2,8 @@
 
 use crate::node::Node;
 use crate::tables::Model;
-use reading::container::Variable;
-use reading::words::starts_with_any;
+use kraftlint_reading::container::Variable;
+use kraftlint_reading::words::starts_with_any;
 
 impl Model {
     /// The variable of a Connect worker or an application, in a container that only runs a broker.

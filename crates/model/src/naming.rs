@@ -4,8 +4,8 @@
 use std::net::Ipv4Addr;
 
 use crate::node::Node;
-use reading::by_name;
-use reading::source::Sources;
+use kraftlint_reading::by_name;
+use kraftlint_reading::source::Sources;
 
 /// A path, split into what the nodes of a setup share and what tells them apart.
 #[derive(Debug, Default)]

@@ -6,11 +6,11 @@ use crate::application::OwnCode;
 use crate::deployment::Process;
 use crate::mention::Mention;
 use crate::table::ProcessRef;
-use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
-use knowledge::neighbour::login::{Credentials, Login, Used};
-use knowledge::neighbour::{self, Connection, Parser, Program};
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use kraftlint_knowledge::neighbour::login::{Credentials, Login, Used};
+use kraftlint_knowledge::neighbour::{self, Connection, Parser, Program};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// A program beside the brokers.
 #[derive(Debug)]

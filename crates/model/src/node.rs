@@ -15,26 +15,26 @@ use crate::scripted::Scripted;
 use crate::stack::Stack;
 use crate::table::{NodeRef, ProcessRef};
 use crate::witness::Evidence;
-use knowledge::image::dockerfile::Built;
-use knowledge::image::{Image, MissingId};
-use knowledge::kafka::catalog::{self, Scope};
-use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use knowledge::kafka::listener::{
+use kraftlint_knowledge::image::dockerfile::Built;
+use kraftlint_knowledge::image::{Image, MissingId};
+use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::listener::{
     Listener, Listeners, PROTOCOLS, ProtocolMap, ReadListeners, ReadProtocolMap,
 };
-use knowledge::kafka::role::Roles;
-use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
-use knowledge::kafka::version::VersionSet;
-use knowledge::kafka::voter::{ReadVoters, Voters};
-use knowledge::kafka::{address, list, provider};
-use knowledge::script::{Certificate, Format, PossibleEdits, ServerStart};
-use reading::compose::Build;
-use reading::container::Variable;
-use reading::gap::{Gap, GapCause};
-use reading::properties::Properties;
-use reading::sort::Order as _;
-use reading::source::{FileId, Span};
-use reading::text::{Extent, Slice, Slices, Text};
+use kraftlint_knowledge::kafka::role::Roles;
+use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_knowledge::kafka::voter::{ReadVoters, Voters};
+use kraftlint_knowledge::kafka::{address, list, provider};
+use kraftlint_knowledge::script::{Certificate, Format, PossibleEdits, ServerStart};
+use kraftlint_reading::compose::Build;
+use kraftlint_reading::container::Variable;
+use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_reading::properties::Properties;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{FileId, Span};
+use kraftlint_reading::text::{Extent, Slice, Slices, Text};
 
 /// What is known about a key of a node. This is the only way to look up a key.
 #[derive(Debug, Clone, Copy)]

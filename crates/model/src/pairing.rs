@@ -10,12 +10,12 @@ use crate::node::Node;
 use crate::storage::disks::Disk;
 use crate::table::{DeploymentRef, NodeRef};
 use crate::tables::Model;
-use knowledge::kafka::address;
-use reading::by_name::for_two_hosts;
-use reading::hash::{HashMap, HashSet};
-use reading::sort::distinct;
-use reading::source::path;
-use reading::text::Text;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::by_name::for_two_hosts;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::distinct;
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::Text;
 
 /// What a node may have in common with itself in another revision.
 type Sign = fn(&Model, &Node) -> Vec<String>;

@@ -1,7 +1,7 @@
 //! What exists at the paths that deployments mount or include, and what is known about missing files.
 
-use reading::hash::{HashMap, HashSet};
-use reading::source::path;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::path;
 
 /// The paths that are mounted or included, as far as a check needs to know them.
 #[derive(Debug, Default)]

@@ -1,8 +1,8 @@
 //! The probes of a container in Kubernetes.
 
-use knowledge::script::Script;
-use reading::container::Words;
-use reading::text::Text;
+use kraftlint_knowledge::script::Script;
+use kraftlint_reading::container::Words;
+use kraftlint_reading::text::Text;
 
 /// A startup, readiness or liveness probe.
 #[derive(Debug)]

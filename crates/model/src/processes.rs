@@ -6,12 +6,12 @@ use crate::deployment::Process;
 use crate::node::Node;
 use crate::table::ProcessRef;
 use crate::tables::Model;
-use knowledge::image;
-use knowledge::image::reference::Reference;
-use knowledge::neighbour::variables::bare;
-use knowledge::script::{Request, Script};
-use reading::hash::HashSet;
-use reading::source::path;
+use kraftlint_knowledge::image;
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::script::{Request, Script};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::path;
 
 impl Model {
     /// The requests that create connectors, each with the process that sends it, if one does.

@@ -1,6 +1,6 @@
 //! What a Compose project is called where it runs. Its volumes, networks and containers are named after that.
 
-use reading::source::Span;
+use kraftlint_reading::source::Span;
 
 /// Only worked out when two revisions are compared, for the projects that have nodes.
 #[derive(Debug, Clone)]

@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 
 use crate::node::Node;
-use knowledge::kafka::version::VersionSet;
-use knowledge::kafka::{address, voter};
-use reading::sort::Order as _;
-use reading::text::Text;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_knowledge::kafka::{address, voter};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::text::Text;
 
 /// A voter, or a bootstrap server of the quorum.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,7 +2,7 @@
 
 use crate::node::Node;
 use crate::witness::{Evidence, Witness};
-use knowledge::kafka::newer::NewerRelease;
+use kraftlint_knowledge::kafka::newer::NewerRelease;
 
 impl Node {
     /// Whether an option or a file names the node's Kafka release directly, so that it was not inferred.

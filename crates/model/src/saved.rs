@@ -1,7 +1,7 @@
 //! Problems that come from how a file was saved: what keeps a shell from running a script, and invisible characters in variables.
 
-use reading::source::Span;
-use reading::text::Part;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Part;
 
 /// What prevents a shell from running a script.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::firewall::rules::Firewall;
-use knowledge::script::Format;
-use reading::source::Span;
+use kraftlint_knowledge::script::Format;
+use kraftlint_reading::source::Span;
 
 /// What scripts probably do for a node. The files rarely say where a script runs, so no error may rest on it.
 #[derive(Debug, Default)]

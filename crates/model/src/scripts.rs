@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use crate::saved::Saved;
 use crate::table::DeploymentRef;
-use knowledge::kafka::version::{Named, VersionSet};
-use knowledge::script::{Certificate, Created, Request, Script};
-use reading::hash::HashMap;
-use reading::source::{FileId, Span};
-use reading::text::Text;
+use kraftlint_knowledge::kafka::version::{Named, VersionSet};
+use kraftlint_knowledge::script::{Certificate, Created, Request, Script};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{FileId, Span};
+use kraftlint_reading::text::Text;
 
 /// A shell script, a systemd unit or a makefile. It dereferences to its commands.
 #[derive(Debug)]

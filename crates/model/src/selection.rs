@@ -1,9 +1,9 @@
 //! The files with server settings that did not become nodes, and why.
 
 use crate::table::ProcessRef;
-use reading::hash::HashSet;
-use reading::source::{FileId, Span};
-use reading::text::Text;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::{FileId, Span};
+use kraftlint_reading::text::Text;
 
 /// The files and settings that loading left out, or takes for test data.
 #[derive(Debug, Default)]

@@ -2,9 +2,9 @@
 
 use crate::table::ClusterRef;
 use crate::unread::LooseLimit;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Sources, Span};
-use reading::text::Text;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{FileId, Sources, Span};
+use kraftlint_reading::text::Text;
 
 /// All of them.
 #[derive(Debug, Default)]

@@ -1,6 +1,6 @@
 //! Mistakes in how the files of Ansible, Helm and Kustomize are written.
 
-use reading::source::{FileEncoding, Span};
+use kraftlint_reading::source::{FileEncoding, Span};
 
 /// One mistake in a file that feeds a node.
 #[derive(Debug, Clone)]

@@ -3,8 +3,8 @@
 use crate::Resolved;
 use crate::node::Node;
 use crate::tables::{Cluster, Model};
-use knowledge::kafka::address;
-use reading::text::HOLE;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::text::HOLE;
 
 impl Model {
     /// Whether the files show that all nodes of the cluster run on one machine. Each pod, and each task of a swarm, counts as a machine of its own.

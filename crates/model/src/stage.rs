@@ -3,9 +3,9 @@
 
 use crate::instance::Workload;
 use crate::table::{ClusterRef, DeploymentRef};
-use reading::compose::{Basis, Starts};
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Span, path};
+use kraftlint_reading::compose::{Basis, Starts};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{FileId, Span, path};
 
 /// What a base is called if only a guess starts it alone, and its one overlay keeps the plain names.
 pub const BASE_ALONE: &str = "base";
@@ -174,6 +174,7 @@ impl Stage {
 
     /// Is it named like production? Saved files that fit several stages are probably from there.
     pub fn is_live(&self) -> bool {
-        reading::compose::stage_in(&self.name).is_some_and(|word| reading::by_name::is_live(&word))
+        kraftlint_reading::compose::stage_in(&self.name)
+            .is_some_and(|word| kraftlint_reading::by_name::is_live(&word))
     }
 }

@@ -3,8 +3,8 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// The variables and profiles of one `docker compose up`.
 #[derive(Debug, Default)]

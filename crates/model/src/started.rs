@@ -1,8 +1,8 @@
 //! The commands that run when a container's image is built and when the container starts, including the user's scripts that they call.
 
-use knowledge::script::{Launch, Script};
-use reading::source::FileId;
-use reading::text::Text;
+use kraftlint_knowledge::script::{Launch, Script};
+use kraftlint_reading::source::FileId;
+use kraftlint_reading::text::Text;
 
 /// The commands that a container runs when it starts.
 #[derive(Debug, Default)]

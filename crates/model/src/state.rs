@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use crate::node::Node;
 use crate::table::ClusterRef;
-use knowledge::kafka::address;
-use knowledge::kafka::spelling::normalise;
-use reading::state::State;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_knowledge::kafka::spelling::normalise;
+use kraftlint_reading::state::State;
 
 /// What one `--state` says.
 #[derive(Debug)]

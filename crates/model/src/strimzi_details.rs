@@ -1,7 +1,7 @@
 //! The settings for individual brokers and volumes in the listeners and node pools of a Strimzi cluster.
 
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// Those of one cluster. What a template or a patch may change is left out.
 #[derive(Debug, Default)]

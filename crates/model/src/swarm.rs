@@ -6,9 +6,9 @@ use crate::launch::StackDeploy;
 use crate::node::Node;
 use crate::table::{DeploymentRef, ProcessRef};
 use crate::tables::Model;
-use reading::compose::Network;
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::compose::Network;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 impl Model {
     /// The place that shows that a service runs in Swarm: a key that only Swarm uses, or else the command that deploys it.

@@ -32,14 +32,14 @@ use crate::stage::Stage;
 use crate::storage::partly_known::HoleSources;
 use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
 use crate::unread::{Excerpt, Unread};
-use knowledge::kafka::cluster_id::ClusterId;
-use knowledge::script::{DynamicSetting, Format, ScramUser, Script};
-use reading::compose::Problem;
-use reading::gap::Gap;
-use reading::hash::{HashMap, HashSet};
-use reading::properties::Properties;
-use reading::source::{FileId, Sources, Span};
-use reading::text::Text;
+use kraftlint_knowledge::kafka::cluster_id::ClusterId;
+use kraftlint_knowledge::script::{DynamicSetting, Format, ScramUser, Script};
+use kraftlint_reading::compose::Problem;
+use kraftlint_reading::gap::Gap;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::properties::Properties;
+use kraftlint_reading::source::{FileId, Sources, Span};
+use kraftlint_reading::text::Text;
 
 /// The result of loading: the files, the model built from them, and its clusters.
 #[derive(Debug)]
@@ -302,7 +302,7 @@ pub struct Cluster {
     /// The users for SCRAM that commands may create in it.
     pub scram_users: Vec<ScramUser>,
     /// What Kafka's tools have said about it.
-    pub state: Option<Arc<reading::state::State>>,
+    pub state: Option<Arc<kraftlint_reading::state::State>>,
 }
 
 /// A value that is not in any file: settings that an image or Kafka adds are shown at `anchor`.

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use crate::table::NodeRef;
-use reading::source::Content;
+use kraftlint_reading::source::Content;
 
 /// Every file that was searched, by its path.
 pub type Unfollowed = BTreeMap<String, SearchedFile>;

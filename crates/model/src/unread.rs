@@ -2,7 +2,7 @@
 
 use crate::node::Node;
 use crate::table::NodeRef;
-use reading::source::{FileId, Span};
+use kraftlint_reading::source::{FileId, Span};
 
 /// Something that was not read.
 #[derive(Debug, Clone)]

@@ -4,9 +4,9 @@
 use crate::deployment::Process;
 use crate::node::Node;
 use crate::tables::Model;
-use reading::by_name;
-use reading::container::{Mount, MountSource};
-use reading::source::path;
+use kraftlint_reading::by_name;
+use kraftlint_reading::container::{Mount, MountSource};
+use kraftlint_reading::source::path;
 
 impl Model {
     /// The mount, or the `COPY` in the node's Dockerfile, that provides a `server.properties` which the node's image ignores.

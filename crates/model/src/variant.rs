@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use reading::source::FileId;
+use kraftlint_reading::source::FileId;
 
 /// What a variant is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! A piece of evidence for the Kafka release of a node, and the kinds of evidence. `load/src/release/` finds and ranks them.
 
-use knowledge::kafka::version::Named;
-use reading::source::Span;
+use kraftlint_knowledge::kafka::version::Named;
+use kraftlint_reading::source::Span;
 
 /// The kind of evidence, in order of its strength.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,7 +1,7 @@
 //! Lists the texts that define a container, for code that only needs their locations.
 
 use crate::Process;
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 
 impl Process {
     /// The name, image, variables, mounts, ports and commands of a container.

@@ -9,10 +9,10 @@ use clap_complete::Shell;
 
 use super::args::{Args, Completions};
 use super::words;
-use engine::diagnostic::code::META;
-use engine::kafka::catalog::{self, Scope};
-use engine::kafka::version::{Release, VersionSet};
-use reading::sort::Order as _;
+use kraftlint_checks::diagnostic::code::META;
+use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::kafka::version::{Release, VersionSet};
+use kraftlint_reading::sort::Order as _;
 
 /// The script, or completions for the last word of `args`.
 pub(super) fn run(args: &Completions) -> Vec<u8> {

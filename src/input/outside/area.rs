@@ -3,10 +3,12 @@
 use super::mentions::{Candidate, files_tied_to};
 use super::scope::{Extent, Scope};
 use crate::paths::{folder_of, working_directory};
-use engine::settings::{EditedFiles, Settings, Survey};
-use reading::by_name;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Files as _, Filtered, Overlay, Role, Sources, fs, native, path, role_of};
+use kraftlint_checks::settings::{EditedFiles, Settings, Survey};
+use kraftlint_reading::by_name;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{
+    FileId, Files as _, Filtered, Overlay, Role, Sources, fs, native, path, role_of,
+};
 
 /// An overlay that no command names is at most as far below its base as `overlays/prod/compose.yml`.
 const OVERLAY_DEPTH: usize = 3;
@@ -63,7 +65,7 @@ impl Area {
         let folders = HashSet::from_iter(files.flat_map(path::folders_above));
         let all = Overlay::new(&self.extent.disk, self.texts(sources));
         let files = Filtered::new(&all, |name| edited.has_ansible || folders.contains(path::parent(name)));
-        Some(engine::survey(&files, &self.extent.tops, &for_all_clusters(&scope.settings)))
+        Some(kraftlint_engine::survey(&files, &self.extent.tops, &for_all_clusters(&scope.settings)))
     }
 
     /// The texts that the run has, which may have fixes or be unsaved.

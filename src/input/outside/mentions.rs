@@ -1,9 +1,8 @@
 //! Finds the files that may refer to others, by the paths in their text. That is much quicker than loading them.
 
-use reading::by_name;
-use reading::hash::{HashMap, HashSet};
-use reading::source::Content;
-use reading::source::{Files, Role, path, role_of};
+use kraftlint_reading::by_name;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{Content, Files, Role, path, role_of};
 
 /// Those of the `candidates` that may be used together with one of the `targets`. `here` is the working directory.
 pub(super) fn files_tied_to<'c>(here: &str, targets: &[String], candidates: &'c [Candidate]) -> Vec<&'c str> {

@@ -10,9 +10,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use super::Input;
 use area::Area;
-use engine::settings::{EditedFiles, Outside, Surveyor};
-use reading::hash::HashMap;
-use reading::source::{Sources, excludes_something, fs};
+use kraftlint_checks::settings::{EditedFiles, Outside, Surveyor};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{Sources, excludes_something, fs};
 pub(crate) use scope::FixUse;
 use scope::Scope;
 

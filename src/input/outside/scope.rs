@@ -4,10 +4,10 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use crate::paths::{folder_of, work_tree};
-use engine::settings::Settings;
-use reading::hash::HashSet;
-use reading::sort::distinct;
-use reading::source::{
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::sort::distinct;
+use kraftlint_reading::source::{
     DiskFiles, Excluded, Files as _, Glob, Untracked, fs, has_more_entries, native, path, with_named_paths,
     without_untracked,
 };

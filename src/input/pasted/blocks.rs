@@ -6,9 +6,9 @@ use super::pattern::Pattern;
 use super::piece::{Kind, Piece};
 use super::shape::{PROMPT, Shape};
 use super::{MOST_PIECES, commands, restarts, yaml};
-use engine::cluster::doubts::{About, Doubt};
-use engine::report::Report;
-use engine::rules::log::faults_in;
+use kraftlint_checks::log::faults_in;
+use kraftlint_checks::report::Report;
+use kraftlint_model::doubts::{About, Doubt};
 
 const GUESS: &str =
     "kraftlint assumes that each file starts where its keys repeat. Put an empty line between the files.";

@@ -3,9 +3,9 @@
 use super::lines::Line;
 use super::pattern::Pattern;
 use super::shape::{PROMPT, Shape};
-use engine::kafka::address;
-use reading::hash::HashSet;
-use reading::sort::distinct;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::sort::distinct;
 
 /// Lines further up, and longer ones, are about something else.
 const MOST_LINES: usize = 40;

@@ -5,7 +5,7 @@ use super::lines::{Line, dedent};
 use super::pattern::Pattern;
 use super::piece::{Kind, Piece};
 use super::shape::Shape;
-use reading::hash::{HashMap, HashSet};
+use kraftlint_reading::hash::{HashMap, HashSet};
 
 static HERE_DOCUMENT: Pattern = Pattern::new(r#"[^<]<<-?\s*["'\\]?(\w+)"#);
 static CLIENT: Pattern = Pattern::new(r"--(?:bootstrap-\w+|broker-list|zookeeper)\b");

@@ -7,12 +7,12 @@ use std::borrow::Cow;
 use super::file::File;
 use super::{Log, Paste, split, trace};
 use crate::failure::Failure;
-use engine::report::Report;
-use engine::rules::Revision;
-use engine::rules::log::{KnownLine, faults_in};
-use engine::settings::Settings;
-use reading::sort::Order as _;
-use reading::source::{Candidate, Files, Kind, ReadError, Role, path, role_of};
+use kraftlint_checks::Revision;
+use kraftlint_checks::log::{KnownLine, faults_in};
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{Candidate, Files, Kind, ReadError, Role, path, role_of};
 
 /// The files of a run that are split.
 #[derive(Debug, Default)]

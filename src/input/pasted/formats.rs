@@ -7,8 +7,8 @@ use super::pattern::Pattern;
 use super::piece::{Kind, Piece};
 use super::placeholders::{ID_OPTION, stands_for_id};
 use super::steps::EARLIER;
-use engine::cluster::doubts::{About, Doubt};
-use reading::sort::distinct;
+use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_reading::sort::distinct;
 
 static FORMAT: Pattern = Pattern::new(r#"kafka-storage(?:\.sh|\.bat)?"?[\s\\]+format\b(.*)"#);
 

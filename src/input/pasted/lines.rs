@@ -2,7 +2,7 @@
 
 use super::pattern::Pattern;
 use super::shape::Shape;
-use reading::source::without_mark;
+use kraftlint_reading::source::without_mark;
 
 static QUOTE: Pattern = Pattern::new(r"^(?: {0,3}>)+ ?");
 static NUMBER: Pattern = Pattern::new(r"^\s*(\d{1,6})(?:[\t:-]| *[|│] ?|\.? )?");

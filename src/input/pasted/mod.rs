@@ -42,10 +42,10 @@ mod yaml;
 use crate::failure::Failure;
 use caption::Hosts;
 use file::File;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{Content, Role, path, role_of, role_of_text};
 use lines::Line;
 use piece::{Kind, Piece};
-use reading::sort::Order as _;
-use reading::source::{Content, Role, path, role_of, role_of_text};
 use samples::Samples;
 use shape::Shape;
 
@@ -225,7 +225,7 @@ fn is_one_file(text: &str, lines: &[Line<'_>], pieces: &[Piece<'_>]) -> bool {
 /// For the `start` of a text that is too long. It may all be one line, such as an embedded image, which shows nothing.
 fn starts_as_one_file(name: &str, start: &str) -> bool {
     let (whole_lines, _) = start.rsplit_once('\n').unwrap_or_default();
-    let may_be_plain = matches!(reading::by_name::extension(name), "" | "txt" | "out");
+    let may_be_plain = matches!(kraftlint_reading::by_name::extension(name), "" | "txt" | "out");
     may_be_plain && (start.starts_with('{') || role_of_text(whole_lines.as_bytes()).is_some())
 }
 

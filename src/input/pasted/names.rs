@@ -3,8 +3,8 @@
 use super::caption::FILE;
 use super::lines::filled;
 use super::piece::{Kind, Piece};
-use reading::hash::{HashMap, HashSet};
-use reading::source::path;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::path;
 
 /// One for each piece, all different.
 pub(super) fn give(pieces: &[&Piece<'_>]) -> Vec<String> {

@@ -3,7 +3,7 @@
 use super::caption::hosts_in;
 use super::lines::filled;
 use super::piece::{Kind, Piece, places};
-use reading::sort::distinct;
+use kraftlint_reading::sort::distinct;
 
 /// Only the start of a longer list is compared.
 const MOST_ENTRIES: usize = 16;

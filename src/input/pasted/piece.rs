@@ -7,9 +7,9 @@ use super::lines::{Line, dedent, filled};
 use super::pattern::Pattern;
 use super::shape::Shape;
 use super::yaml;
-use engine::cluster::caveats::{Caveat, Extent};
-use engine::cluster::doubts::{About, Doubt};
-use engine::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_model::caveats::{Caveat, Extent};
+use kraftlint_model::doubts::{About, Doubt};
 
 static VARIABLE: Pattern = Pattern::new(r#"\bKAFKA_(?:CFG_)?([A-Z_]+)["']?\s*[:=]\s*["']?([^\s"']+)"#);
 static SHORTENED: Pattern = Pattern::new(r#"(?:\.\.\.|…)["']?$|,\s*(?:\.\.\.|…)"#);

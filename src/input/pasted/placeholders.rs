@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::pattern::Pattern;
 use super::piece::Kind;
-use engine::kafka::placeholder;
+use kraftlint_knowledge::kafka::placeholder;
 
 /// `<your-ip>`, but not `<<: *common` or `<in >out`.
 static ANGLES: Pattern = Pattern::new(r"(<[^\s<>&/=:$\d](?:[^<>&=:$]{0,40}[^\s<>&=:$])?>)");

@@ -7,9 +7,9 @@ use super::lines::Line;
 use super::pattern::Pattern;
 use super::piece::Piece;
 use super::shape::Shape;
-use engine::cluster::{Evidence, Witness};
-use engine::kafka::mention;
-use engine::kafka::version::{Named, VersionSet, with_kraft};
+use kraftlint_knowledge::kafka::mention;
+use kraftlint_knowledge::kafka::version::{Named, VersionSet, with_kraft};
+use kraftlint_model::{Evidence, Witness};
 
 /// A longer line is an embedded image or a dump.
 const LONGEST_LINE: usize = 2000;

@@ -3,7 +3,7 @@
 use super::lines::Line;
 use super::piece::Kind;
 use super::shape::Shape;
-use reading::hash::HashSet;
+use kraftlint_reading::hash::HashSet;
 
 /// The length of a file without the lines that announce the next one.
 pub(super) fn without_caption(lines: &[Line<'_>]) -> usize {

@@ -6,9 +6,9 @@ use super::caption;
 use super::lines::Line;
 use super::pattern::Pattern;
 use super::piece::{Piece, places};
-use engine::cluster::doubts::{About, Doubt};
-use engine::image::samples;
-use reading::sort::distinct;
+use kraftlint_knowledge::image::samples;
+use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_reading::sort::distinct;
 
 static SAMPLE: Pattern = Pattern::new(r"\b(?:config|kraft)[/\\](server|broker|controller)\.properties");
 static LISTENER: Pattern = Pattern::new(r"(\w+)://");

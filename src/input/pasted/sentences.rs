@@ -4,9 +4,9 @@ use super::lines::Line;
 use super::pattern::Pattern;
 use super::piece::Kind;
 use super::shape::Shape;
-use engine::kafka::catalog::{self, Scope};
-use reading::hash::HashSet;
-use reading::words::contains_any;
+use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::words::contains_any;
 
 pub(super) fn mark(lines: &mut [Line<'_>]) {
     let assigned =

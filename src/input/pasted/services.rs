@@ -6,9 +6,9 @@ use super::caption::hosts_in;
 use super::lines::{Line, dedent, filled};
 use super::pattern::Pattern;
 use super::piece::{Kind, Piece, places};
-use engine::cluster::caveats::Extent;
-use engine::cluster::doubts::{About, Doubt};
-use reading::hash::HashSet;
+use kraftlint_model::caveats::Extent;
+use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_reading::hash::HashSet;
 
 /// Is the `piece` some more services for that `file`?
 pub(super) fn are_for(file: &Piece<'_>, piece: &Piece<'_>) -> bool {

@@ -10,8 +10,8 @@ use super::node::Node;
 use super::pattern::Pattern;
 use super::piece::{Kind, Piece};
 use super::shape::Shape;
-use reading::hash::HashSet;
-use reading::sort::Order as _;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::sort::Order as _;
 
 static HEADING: Pattern = Pattern::new(r"^(?:#{1,6} +\S|={1,6} +\w|\*\*[^*]+\*\*:?\s*$)");
 static UNDERLINE: Pattern = Pattern::new(r"^(?:={4,}|-{4,})\s*$");

@@ -2,8 +2,8 @@
 
 use super::node::{Node, nodes};
 use super::piece::{Kind, Piece};
-use engine::cluster::caveats::Extent;
-use engine::cluster::doubts::{About, Doubt};
+use kraftlint_model::caveats::Extent;
+use kraftlint_model::doubts::{About, Doubt};
 
 pub(super) const EARLIER: &str = "an earlier step";
 

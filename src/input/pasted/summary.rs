@@ -4,7 +4,7 @@ use super::file::NO_BREAK;
 use super::piece::{Kind, Piece, places};
 use super::unread::Unread;
 use super::yaml::ONLY_VARIABLES;
-use reading::sort::{Groups, Order as _};
+use kraftlint_reading::sort::{Groups, Order as _};
 
 /// Reasons for leaving out a piece that are given; the other pieces are only listed.
 const MOST_REASONS: usize = 4;

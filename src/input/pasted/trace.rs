@@ -2,12 +2,12 @@
 
 use super::Paste;
 use super::file::File;
-use engine::diagnostic::{Diagnostic, Edit, mask};
-use engine::report::Report;
-use reading::hash::HashMap;
-use reading::sort::Order as _;
-use reading::source::render::{self, Origin};
-use reading::source::{FileId, Sources, Span};
+use kraftlint_checks::diagnostic::{Diagnostic, Edit, mask};
+use kraftlint_checks::report::Report;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::render::{self, Origin};
+use kraftlint_reading::source::{FileId, Sources, Span};
 
 struct Trace<'p> {
     text: FileId,
@@ -57,7 +57,7 @@ impl Trace<'_> {
         let fault = |finding: &Diagnostic| (finding.code, self.span(finding.primary.span));
 
         let own = findings.iter().filter(|finding| !is_borrowed(finding.primary.span));
-        let mut seen = reading::hash::HashSet::from_iter(own.map(fault));
+        let mut seen = kraftlint_reading::hash::HashSet::from_iter(own.map(fault));
         findings.retain(|finding| !is_borrowed(finding.primary.span) || seen.insert(fault(finding)));
     }
 

@@ -5,9 +5,9 @@ use super::piece::Kind;
 use super::shape::Shape;
 use super::{assemble, blocks, is_one_file, lines, names, read_lines, readable};
 use crate::config;
-use engine::report::Report;
-use engine::rules::log::faults_in;
-use reading::source::{Content, Role, path, role_of, role_of_text};
+use kraftlint_checks::log::faults_in;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::{Content, Role, path, role_of, role_of_text};
 
 const VARIABLES: &str = ".env";
 

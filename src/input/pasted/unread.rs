@@ -4,7 +4,7 @@ use super::lines::Line;
 use super::pattern::Pattern;
 use super::piece::Piece;
 use super::shape::Shape;
-use reading::hash::HashSet;
+use kraftlint_reading::hash::HashSet;
 
 static JAAS: Pattern = Pattern::new(r"^\s*(?:\w+\.)?Kafka(?:Server|Client)\s*\{");
 /// After a backtick, a sentence only names the tool.

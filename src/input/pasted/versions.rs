@@ -6,9 +6,9 @@
 use super::caption::hosts_in;
 use super::node::{Node, nodes};
 use super::piece::Piece;
-use engine::cluster::caveats::Extent;
-use engine::cluster::doubts::{About, Doubt};
-use reading::sort::{Groups, distinct};
+use kraftlint_model::caveats::Extent;
+use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_reading::sort::{Groups, distinct};
 
 pub(super) const FOREIGN: &str = "an excerpt of another cluster";
 

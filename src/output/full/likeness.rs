@@ -2,11 +2,11 @@
 
 use crate::members::Members;
 use crate::names::own_name;
-use engine::diagnostic::{Diagnostic, HelpPart};
-use engine::mention::{Mention, names_in, renamed, unmarked};
-use engine::report::Report;
-use reading::sort::distinct;
-use reading::source::Sources;
+use kraftlint_checks::diagnostic::{Diagnostic, HelpPart};
+use kraftlint_checks::report::Report;
+use kraftlint_model::mention::{Mention, names_in, renamed, unmarked};
+use kraftlint_reading::sort::distinct;
+use kraftlint_reading::source::Sources;
 
 /// Bytes of a value that is compared with others.
 const LONGEST_VALUE: usize = 200;

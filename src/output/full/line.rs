@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use super::super::wrap::{TAB, columns};
 use super::super::{View, is_control};
-use engine::diagnostic::Diagnostic;
-use reading::source::stand_in;
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_reading::source::stand_in;
 
 /// Appends a line as it is shown, and returns where each of `marks` (sorted) is in `out`. `gap` stands for what is left out.
 pub(super) fn draw(

@@ -14,12 +14,12 @@ use super::sections::Fault;
 use super::snippet::{Mark, Pen};
 use crate::members::Members;
 use crate::names::Names;
-use engine::diagnostic::{Code, Diagnostic, HelpPart, Label};
-use engine::mention::{Mention, names_in, renamed};
-use engine::report::Report;
-use engine::rules::join_names;
-use reading::hash::{HashMap, HashSet};
-use reading::source::FileId;
+use kraftlint_checks::diagnostic::{Code, Diagnostic, HelpPart, Label};
+use kraftlint_checks::join_names;
+use kraftlint_checks::report::Report;
+use kraftlint_model::mention::{Mention, names_in, renamed};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::FileId;
 
 /// The places with the same fault that are listed; those that only agree with another; and the rows of notes.
 const MOST_FAULTY: usize = 50;

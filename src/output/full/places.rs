@@ -3,10 +3,10 @@
 use std::collections::hash_map::Entry;
 
 use crate::members::Members;
-use engine::diagnostic::{Diagnostic, Label};
-use engine::mention::names_in;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{Sources, Span};
+use kraftlint_checks::diagnostic::{Diagnostic, Label};
+use kraftlint_model::mention::names_in;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{Sources, Span};
 
 /// Bytes of a value that is compared with others.
 const LONGEST_VALUE: usize = 2000;

@@ -9,13 +9,13 @@ use super::super::{all_of, plain};
 use super::likeness::{own_help, own_values};
 use crate::members::Members;
 use crate::names::Names;
-use engine::cluster::ClusterRef;
-use engine::diagnostic::{Diagnostic, HelpPart, Safety, Severity, paragraphs, party};
-use engine::report::Report;
-use engine::rules::join_names;
-use reading::hash::{HashMap, HashSet};
-use reading::sort::{Order as _, distinct};
-use reading::source::{FileId, Sources};
+use kraftlint_checks::diagnostic::{Diagnostic, HelpPart, Safety, Severity, paragraphs, party};
+use kraftlint_checks::join_names;
+use kraftlint_checks::report::Report;
+use kraftlint_model::ClusterRef;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::source::{FileId, Sources};
 
 /// The other nodes of a fault whose advice is shown.
 const MOST_HELPS: usize = 50;
@@ -287,7 +287,7 @@ pub(in crate::output) fn alike_among<'r>(
 mod tests {
     use super::super::super::tests::three_hosts;
     use super::*;
-    use engine::cluster::Ref;
+    use kraftlint_model::Ref;
 
     /// Code and number of places of each fault.
     type Seen = Vec<(&'static str, usize)>;

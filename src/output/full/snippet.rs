@@ -15,9 +15,9 @@ use super::super::shown::ShownLine;
 use super::super::wrap::{columns, width, wrap};
 use super::super::{Options, View, Views, plain};
 use super::line;
-use engine::diagnostic::Diagnostic;
-use reading::sort::Order as _;
-use reading::source::Span;
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::Span;
 
 /// The maximum width, in columns, of a value that is shown without its line.
 const LONGEST_VALUE: usize = 40;
@@ -280,8 +280,8 @@ mod tests {
     use super::super::super::tests::{find, render};
     use super::super::super::{Format, write};
     use super::*;
-    use engine::diagnostic::Code;
-    use engine::report::Report;
+    use kraftlint_checks::diagnostic::Code;
+    use kraftlint_checks::report::Report;
 
     fn one(bytes: &[u8], what: &str, label: &str) -> String {
         let mut report = Report::default();

@@ -2,9 +2,9 @@
 
 use super::{prose, text};
 use crate::output::summary::{Checklist, Entry, Grade, Row, Summary};
-use engine::cluster::Ref as _;
-use engine::diagnostic::Code;
-use reading::source::Span;
+use kraftlint_checks::diagnostic::Code;
+use kraftlint_model::Ref as _;
+use kraftlint_reading::source::Span;
 
 /// A line for each cluster, with a link to it. One cluster needs none.
 pub(super) fn contents(summary: &Summary<'_>) -> String {

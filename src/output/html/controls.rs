@@ -1,8 +1,8 @@
 //! What the reader of a report can click on. All texts here are HTML.
 
 use crate::output::xml::text;
-use engine::diagnostic::Diagnostic;
-use reading::source::Span;
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_reading::source::Span;
 
 pub(crate) trait Controls {
     /// The `name` of a place in a file.

@@ -17,11 +17,11 @@ use crate::members::Members;
 use crate::names::Names;
 use crate::output::text::{Audience, tamed};
 use controls::NoControls;
-use engine::cluster::Ref as _;
-use engine::diagnostic::{Code, Severity};
-use engine::report::{Client, Cluster, Node, Report};
-use reading::hash::{HashMap, HashSet};
-use reading::source::Span;
+use kraftlint_checks::diagnostic::{Code, Severity};
+use kraftlint_checks::report::{Client, Cluster, Node, Report};
+use kraftlint_model::Ref as _;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::Span;
 
 pub(crate) use controls::Controls;
 
@@ -229,7 +229,7 @@ impl<'r> Page<'r> {
         writeln!(out, "<table id=\"{id}\">\n<tr><th>Setting</th><th>Value</th><th>From</th></tr>")?;
         for setting in node.settings.iter().filter(|s| s.origin != "default") {
             let value = self.views.value(&setting.key, &setting.value, setting.span);
-            let value = engine::diagnostic::mask::only_harmless(&setting.key, &value);
+            let value = kraftlint_checks::diagnostic::mask::only_harmless(&setting.key, &value);
             let place = setting.span.map(|span| self.place(span)).unwrap_or_default();
             let origin = format!("{} {place}", text(&setting.origin.replace('_', " ")));
             writeln!(

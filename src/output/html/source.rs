@@ -7,9 +7,9 @@ use super::{Controls, prose, text};
 use crate::names::Names;
 use crate::output::shown::ShownLine;
 use crate::output::{View, Views};
-use engine::diagnostic::{Diagnostic, Label, mask};
-use reading::hash::HashSet;
-use reading::source::Span;
+use kraftlint_checks::diagnostic::{Diagnostic, Label, mask};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::Span;
 
 /// Labels beyond these are counted.
 const MOST_LABELS: usize = 8;
@@ -53,7 +53,7 @@ fn drawn_labels(diagnostic: &Diagnostic) -> impl Iterator<Item = (&Label, bool)>
 fn lines(view: &View<'_>, d: &Diagnostic, label: &Label, with_context: bool) -> String {
     let line = view.file.line_of(label.span.start);
     // KL972 marks a password in `.env`, where the next line may have a part of it, or the previous password.
-    let around = usize::from(with_context && d.code != engine::diagnostic::Code::KL972);
+    let around = usize::from(with_context && d.code != kraftlint_checks::diagnostic::Code::KL972);
     let last = (line + around).min(view.file.lines().len().saturating_sub(1));
     let mut out = String::new();
     for number in (line.saturating_sub(around)..=last).filter(|n| *n == line || view.is_context(*n)) {

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use serde::Serialize;
 
 use crate::output::plain;
-use engine::report::{Answer, Report};
+use kraftlint_checks::report::{Answer, Report};
 
 /// It names no rules, so that the output never has the code of a finding that the user has hidden.
 #[derive(Serialize)]

@@ -6,10 +6,12 @@ use serde::Serialize;
 
 use super::answers::{self, JsonAnswer};
 use crate::output::Views;
-use engine::diagnostic::mask;
-use engine::kafka::version::VersionSet;
-use engine::report::{Client, Cluster, Connection, Evidence, Formation, Node, Report, Setting, Tolerance};
-use reading::source::Span;
+use kraftlint_checks::diagnostic::mask;
+use kraftlint_checks::report::{
+    Client, Cluster, Connection, Evidence, Formation, Node, Report, Setting, Tolerance,
+};
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_reading::source::Span;
 
 #[derive(Serialize)]
 pub(super) struct JsonCluster<'a> {
@@ -157,7 +159,7 @@ struct Place<'a> {
 }
 
 pub(super) fn names(versions: VersionSet) -> Vec<&'static str> {
-    versions.iter().map(engine::kafka::version::Release::name).collect()
+    versions.iter().map(kraftlint_knowledge::kafka::version::Release::name).collect()
 }
 
 /// `settings`: `None`, or whether to include defaults, and the files that contain the settings.
@@ -194,7 +196,7 @@ pub(super) fn cluster<'a>(
 }
 
 fn node<'a>(node: &'a Node, report: &'a Report, settings: Option<(bool, &Views<'_>)>) -> JsonNode<'a> {
-    let verdict = |v: &engine::report::Verdict| NodeVerdict {
+    let verdict = |v: &kraftlint_checks::report::Verdict| NodeVerdict {
         version: v.version,
         starts: v.starts,
         config: v.config.name(),

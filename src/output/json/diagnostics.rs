@@ -6,10 +6,10 @@ use serde::Serialize;
 
 use super::urn;
 use crate::output::{Views, plain};
-use engine::diagnostic::{Diagnostic, Fix, Label};
-use engine::report::Report;
-use reading::sort::distinct;
-use reading::source::Span;
+use kraftlint_checks::diagnostic::{Diagnostic, Fix, Label};
+use kraftlint_checks::report::Report;
+use kraftlint_reading::sort::distinct;
+use kraftlint_reading::source::Span;
 
 #[derive(Serialize)]
 pub(in crate::output) struct JsonDiagnostic<'a> {
@@ -69,7 +69,7 @@ pub(in crate::output) fn diagnostic<'a>(
         name: d.rule_name(),
         severity: d.severity.name(),
         effect: d.effect.name(),
-        refused_by: d.refused_by.map(engine::diagnostic::RefusedBy::name),
+        refused_by: d.refused_by.map(kraftlint_checks::diagnostic::RefusedBy::name),
         message: plain(&d.message),
         help: plain(&d.help),
         url: urn(meta),
@@ -102,7 +102,7 @@ fn label<'a>(label: &'a Label, primary: bool, report: &'a Report, views: &Views<
 }
 
 fn fix<'a>(fix: &'a Fix, report: &'a Report) -> JsonFix<'a> {
-    let edit = |e: &'a engine::diagnostic::Edit| JsonEdit {
+    let edit = |e: &'a kraftlint_checks::diagnostic::Edit| JsonEdit {
         file: report.sources.name(e.span.file),
         start: report.sources.reported(e.span).start,
         end: report.sources.reported(e.span).end,

@@ -16,8 +16,8 @@ use super::{Views, plain, summary, text};
 use crate::upgrade::{self, Kind, Upgrade};
 use clusters::{JsonCluster, cluster, names};
 pub(super) use diagnostics::{JsonDiagnostic, diagnostic};
-use engine::diagnostic::{Diagnostic, Meta, Severity};
-use engine::report::Report;
+use kraftlint_checks::diagnostic::{Diagnostic, Meta, Severity};
+use kraftlint_checks::report::Report;
 
 /// Names the program where a format has a field for an address. It has no home page, so this is not a link.
 pub(super) const PROGRAM_URN: &str = "urn:kraftlint:program";
@@ -219,16 +219,15 @@ fn print(json: &impl Serialize, out: &mut dyn io::Write) -> io::Result<()> {
 
 #[cfg(test)]
 mod tests {
-    use engine::diagnostic::Safety;
+    use kraftlint_checks::diagnostic::{Edit, Fix, Safety};
 
     use super::super::Format;
     use super::super::tests::{find, render, two_hosts};
     use super::*;
-    use engine::cluster::{ClusterRef, Ref};
-    use engine::diagnostic::{Edit, Fix};
-    use engine::kafka::version::VersionSet;
-    use engine::report::{Client, Cluster, Config, Evidence, Node, Setting, Verdict};
-    use reading::source::FileId;
+    use kraftlint_checks::report::{Client, Cluster, Config, Evidence, Node, Setting, Verdict};
+    use kraftlint_knowledge::kafka::version::VersionSet;
+    use kraftlint_model::{ClusterRef, Ref};
+    use kraftlint_reading::source::FileId;
 
     fn with_cluster() -> Report {
         let mut report = two_hosts();

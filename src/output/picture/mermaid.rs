@@ -5,8 +5,8 @@ use std::io;
 use super::{Card, Kind, Picture};
 use crate::output::marks::Mark;
 use crate::output::plain;
-use engine::diagnostic::Severity;
-use reading::sort::Groups;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_reading::sort::Groups;
 
 /// Nodes one below the other.
 const ROWS: usize = 8;

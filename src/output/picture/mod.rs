@@ -13,12 +13,12 @@ use super::marks::{Mark, Marks};
 use super::summary::{Checklist, Depth, Findings, Grade, Reader, Summary};
 use crate::names::{Names, OTHER_CLIENTS};
 use crate::output::text::{Audience, tamed};
-use engine::diagnostic::{Severity, mask};
-use engine::kafka::address;
-use engine::report::{Client, Cluster, Connection, Node, Report};
-use reading::hash::{HashMap, HashSet};
-use reading::sort::{Order as _, distinct};
-use reading::source::path;
+use kraftlint_checks::diagnostic::{Severity, mask};
+use kraftlint_checks::report::{Client, Cluster, Connection, Node, Report};
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::source::path;
 
 pub(super) use layout::Size;
 pub(super) use svg::{STYLE, inline};

@@ -9,8 +9,8 @@ use super::{Card, Kind, Picture};
 use crate::output::marks::Mark;
 use crate::output::wrap::wrap;
 use crate::output::xml::{escape, text};
-use engine::diagnostic::Severity;
-use reading::sort::Order as _;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_reading::sort::Order as _;
 
 /// The style for [`inline`].
 pub(in crate::output) const STYLE: &str = include_str!("picture.css");

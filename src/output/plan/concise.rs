@@ -7,7 +7,7 @@ use crate::members::Members;
 use crate::output::text::{Audience, tamed};
 use crate::output::{Options, Views, concise, plain};
 use crate::plan::{Plan, Verdict};
-use engine::mention::unmarked;
+use kraftlint_model::mention::unmarked;
 
 pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&plan.report.sources);

@@ -7,11 +7,11 @@ use serde::Serialize;
 use crate::output::json::{JsonDiagnostic, TOOL, Tool, diagnostic};
 use crate::output::{Views, text};
 use crate::plan::{Cluster, Difference, Kind, Plan, Shown, Step, Verdict};
-use engine::cluster::Node;
-use engine::diagnostic::Diagnostic;
-use engine::mention::unmarked;
-use engine::rules::rollout::Action;
-use reading::text::HOLE;
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_checks::rollout::Action;
+use kraftlint_model::Node;
+use kraftlint_model::mention::unmarked;
+use kraftlint_reading::text::HOLE;
 
 #[derive(Serialize)]
 struct JsonPlan<'a> {

@@ -11,8 +11,8 @@ use crate::output::steps::how_to_accept;
 use crate::output::text::{Audience, tame};
 use crate::output::{Views, plain};
 use crate::plan::{Cluster, Difference, Plan, SharedDifference, Values};
-use engine::diagnostic::Diagnostic;
-use reading::sort::Order as _;
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_reading::sort::Order as _;
 
 pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     let (views, members) = (Views::new(&plan.report.sources), Members::new(plan.report));

@@ -11,12 +11,12 @@ use super::{count, list};
 use crate::members::Members;
 use crate::names::ClusterNames;
 use crate::plan::{Cluster, Kind, Plan, SharedDifference, Shown, Verdict};
-use engine::cluster::Node;
-use engine::diagnostic::{Diagnostic, Severity};
-use engine::mention::{marking, mention};
-use engine::rules::join_names;
-use reading::hash::HashMap;
-use reading::sort::distinct;
+use kraftlint_checks::diagnostic::{Diagnostic, Severity};
+use kraftlint_checks::join_names;
+use kraftlint_model::Node;
+use kraftlint_model::mention::{marking, mention};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::sort::distinct;
 
 pub(crate) use concise::write as concise;
 pub(crate) use json::write as json;

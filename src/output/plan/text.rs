@@ -15,8 +15,8 @@ use crate::output::text::{Audience, tamed};
 use crate::output::wrap::{numbered, width, with_commands, wrap};
 use crate::output::{BOLD, Options, RESET, Views, paint, plain};
 use crate::plan::{Cluster, Difference, Kind, Plan, SharedDifference, Values, Verdict};
-use engine::diagnostic::{Diagnostic, Severity};
-use reading::hash::HashMap;
+use kraftlint_checks::diagnostic::{Diagnostic, Severity};
+use kraftlint_reading::hash::HashMap;
 
 pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&plan.report.sources);

@@ -6,9 +6,9 @@ use super::origins::Origin;
 use crate::names::Names;
 use crate::output::marks::{Mark, Marks};
 use crate::output::{Views, plain};
-use engine::report::Node;
-use reading::hash::HashMap;
-use reading::sort::Groups;
+use kraftlint_checks::report::Node;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::sort::Groups;
 
 /// It is no setting, but it must be the same on all nodes.
 const CLUSTER_ID: &str = "cluster id";

@@ -15,8 +15,8 @@ use super::text::{Audience, tame};
 use super::wrap::width;
 use super::{BOLD, Options, Views, plain};
 use crate::names::{Names, OTHER_CLIENTS};
-use engine::report::{Cluster, Connection, Evidence, Node, Report};
-use reading::sort::{Groups, Order as _};
+use kraftlint_checks::report::{Cluster, Connection, Evidence, Node, Report};
+use kraftlint_reading::sort::{Groups, Order as _};
 use sheet::Sheet;
 
 /// What the command line asks for.

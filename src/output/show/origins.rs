@@ -2,8 +2,8 @@
 
 use crate::names::pattern;
 use crate::output::{Views, list, plain};
-use reading::sort::Groups;
-use reading::source::Span;
+use kraftlint_reading::sort::Groups;
+use kraftlint_reading::source::Span;
 
 /// Further nodes and places are counted; `--node` shows each.
 const MOST_NODES: usize = 3;

@@ -6,7 +6,7 @@ use super::sheet::{GUTTER, Sheet};
 use crate::output::screen::padded;
 use crate::output::wrap::width;
 use crate::output::{Views, plain};
-use reading::sort::Order as _;
+use kraftlint_reading::sort::Order as _;
 
 const INDENT: usize = 4;
 

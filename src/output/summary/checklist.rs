@@ -8,13 +8,13 @@ use super::verdict::{self, Verdict};
 use super::{Checklist, Depth, Grade, Reader, Row};
 use crate::names::Names;
 use crate::output::{all_of, count, plain};
-use engine::diagnostic::{About, VariableUse};
-use engine::kafka::version::VersionSet;
-use engine::report::{Answer, Cluster, Fate, FoundingCheck, Status};
-use engine::rules::join_names;
-use reading::hash::HashSet;
-use reading::jinja;
-use reading::sort::distinct;
+use kraftlint_checks::diagnostic::{About, VariableUse};
+use kraftlint_checks::join_names;
+use kraftlint_checks::report::{Answer, Cluster, Fate, FoundingCheck, Status};
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::jinja;
+use kraftlint_reading::sort::distinct;
 
 /// What is checked even if no node can be compared with another.
 const SINGLE_SETTINGS: &str = "the spelling of keys and values";

@@ -9,8 +9,8 @@ use crate::output::full::sections::Fault;
 use crate::output::screen::Screen;
 use crate::output::steps::how_to_accept;
 use crate::output::{BOLD, Options, count};
-use engine::diagnostic::{Code, Diagnostic, Effect, Safety, Severity};
-use engine::report::Report;
+use kraftlint_checks::diagnostic::{Code, Diagnostic, Effect, Safety, Severity};
+use kraftlint_checks::report::Report;
 
 const ADD_NODES: &str = "To check a cluster, pass the folder that contains its configuration. Add --show-files to see which files were read.";
 

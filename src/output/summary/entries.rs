@@ -2,9 +2,9 @@
 
 use super::gaps::{Gap, GapId, Gaps};
 use crate::output::{Views, all_of, capital, plain};
-use engine::diagnostic::gap::{GapKind, GapSites};
-use reading::sort::{Order as _, distinct};
-use reading::source::Span;
+use kraftlint_checks::diagnostic::gap::{GapKind, GapSites};
+use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::source::Span;
 
 /// The heading of the entries.
 pub(in crate::output) const NOT_CHECKED: &str = "What could not be checked";

@@ -3,8 +3,8 @@
 use super::gaps::{ClusterGaps, GapId, Gaps};
 use super::standing::Standing;
 use crate::output::Views;
-use engine::report::FoundingCheck;
-use reading::sort::Groups;
+use kraftlint_checks::report::FoundingCheck;
+use kraftlint_reading::sort::Groups;
 
 /// All that is known about one cluster.
 #[derive(Clone, Copy)]

@@ -6,13 +6,13 @@ use super::Grade;
 use super::standing::Standing;
 use crate::members::Members;
 use crate::names::{UNNAMED_RELEASE, own_name};
-use engine::cluster::ClusterRef;
-use engine::diagnostic::gap::GapKind;
-use engine::diagnostic::{Code, Diagnostic, VariableUse};
-use engine::report::{Cluster, Fate, FoundingCheck, Reason, Report, Status};
-use reading::hash::{HashMap, HashSet};
-use reading::sort::{Order as _, distinct};
-use reading::source::{FileId, Span, path};
+use kraftlint_checks::diagnostic::gap::GapKind;
+use kraftlint_checks::diagnostic::{Code, Diagnostic, VariableUse};
+use kraftlint_checks::report::{Cluster, Fate, FoundingCheck, Reason, Report, Status};
+use kraftlint_model::ClusterRef;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::source::{FileId, Span, path};
 
 /// One thing that could not be checked.
 pub(super) struct Gap {

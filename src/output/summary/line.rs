@@ -7,8 +7,8 @@ use super::totals::used_files;
 use super::{Depth, Findings, Grade, Reader, Row};
 use crate::names::{ClusterNames, Names};
 use crate::output::{count, list, noun, plain};
-use engine::diagnostic::Severity;
-use engine::report::{Cluster, FoundingCheck, Report, Status};
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::report::{Cluster, FoundingCheck, Report, Status};
 
 /// Names of clusters, nodes and files beyond these are counted.
 const CLUSTERS: usize = 4;

@@ -16,9 +16,9 @@ mod totals;
 mod verdict;
 
 use super::all_of;
-use engine::cluster::ClusterRef;
-use engine::diagnostic::{Code, Severity};
-use reading::source::Span;
+use kraftlint_checks::diagnostic::{Code, Severity};
+use kraftlint_model::ClusterRef;
+use kraftlint_reading::source::Span;
 use verdict::Verdict;
 
 pub use closing::closing;

@@ -10,14 +10,14 @@ use super::{Checklist, Depth, Grade, Reader, Row};
 use crate::names::ClusterNames;
 use crate::output::full::sections::{Fault, Section, by_cluster, sections};
 use crate::output::{Views, count, list, plain};
-use engine::cluster::ClusterRef;
-use engine::diagnostic::Severity;
-use engine::report::Report;
-use engine::rules::save_state::quoted;
-use reading::by_name;
-use reading::hash::{HashMap, HashSet};
-use reading::sort::{Order as _, distinct};
-use reading::source::path;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::report::Report;
+use kraftlint_checks::save_state::quoted;
+use kraftlint_model::ClusterRef;
+use kraftlint_reading::by_name;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::source::path;
 
 /// At a glance, further clusters are only counted.
 pub(super) const MOST_CLUSTERS: usize = 10;

@@ -6,12 +6,12 @@ use super::{Depth, Findings, Grade, Reader, Row, Unprinted};
 use crate::names::Names;
 use crate::output::full::sections::Fault;
 use crate::output::{Views, count, noun, plain};
-use engine::diagnostic::{Code, Diagnostic, Effect, Severity};
-use engine::mention::{Mention, names_in, renamed};
-use engine::report::{Fate, Obstacle};
-use engine::rules::join_names;
-use reading::hash::HashSet;
-use reading::source::Span;
+use kraftlint_checks::diagnostic::{Code, Diagnostic, Effect, Severity};
+use kraftlint_checks::join_names;
+use kraftlint_checks::report::{Fate, Obstacle};
+use kraftlint_model::mention::{Mention, names_in, renamed};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::Span;
 
 /// At a glance, the findings of further rules are only counted.
 const MOST_SENTENCES: usize = 4;

@@ -2,9 +2,11 @@
 
 use super::{Grade, Unprinted};
 use crate::output::full::sections::Fault;
-use engine::cluster::ClusterRef;
-use engine::diagnostic::{Code, Diagnostic, Severity};
-use engine::report::{Answer, Cluster, ClusterVerdict, Fate, Forecast, FoundingCheck, Obstacle, Status};
+use kraftlint_checks::diagnostic::{Code, Diagnostic, Severity};
+use kraftlint_checks::report::{
+    Answer, Cluster, ClusterVerdict, Fate, Forecast, FoundingCheck, Obstacle, Status,
+};
+use kraftlint_model::ClusterRef;
 
 pub(super) struct Standing<'s> {
     pub(super) at: ClusterRef,

@@ -4,7 +4,7 @@ use super::{Checklist, Entry, Grade, Row};
 use crate::output::screen::{Screen, padded};
 use crate::output::wrap::width;
 use crate::output::{BOLD, DIM, GOOD, Views, paint};
-use engine::diagnostic::Severity;
+use kraftlint_checks::diagnostic::Severity;
 
 /// A column of text is never narrower.
 const NARROWEST_COLUMN: usize = 36;

@@ -5,10 +5,10 @@ use super::standing::Standing;
 use super::{Grade, Unprinted};
 use crate::output::full::sections::Fault;
 use crate::output::{all_of, count, plain};
-use engine::diagnostic::Severity;
-use engine::report::{Fate, FoundingCheck, Report};
-use reading::hash::HashSet;
-use reading::sort::distinct;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::report::{Fate, FoundingCheck, Report};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::sort::distinct;
 
 const NO_NODES: &str =
     "No cluster was checked, because kraftlint could not read any Kafka node from these files.";

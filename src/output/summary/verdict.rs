@@ -5,8 +5,8 @@ use super::problems::Problems;
 use super::standing::Standing;
 use super::{Depth, Grade, Row};
 use crate::output::{all_of, plain};
-use engine::diagnostic::Code;
-use engine::report::{Fate, Forecast, Reason};
+use kraftlint_checks::diagnostic::Code;
+use kraftlint_checks::report::{Fate, Forecast, Reason};
 
 #[derive(Default, PartialEq)]
 pub(super) struct Verdict {

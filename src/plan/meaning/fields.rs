@@ -2,7 +2,7 @@
 
 use super::{Meaning, is_in, knows_disks};
 use crate::plan::pair::Pair;
-use reading::words::ends_with_any;
+use kraftlint_reading::words::ends_with_any;
 
 /// With one of these words in its name, a field runs code or decides about rights, whatever else it says.
 const DANGEROUS: &str = "\

@@ -6,12 +6,12 @@ use crate::plan::document::Document;
 use crate::plan::pair::Pair;
 use crate::plan::parts::Changed;
 use crate::plan::side::Side;
-use engine::cluster::inputs::Content;
-use engine::image::dockerfile;
-use engine::subject::{Route, Subject};
-use reading::container::MountSource;
-use reading::hash::HashSet;
-use reading::source::Span;
+use kraftlint_knowledge::image::dockerfile;
+use kraftlint_model::inputs::Content;
+use kraftlint_model::subject::{Route, Subject};
+use kraftlint_reading::container::MountSource;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::Span;
 
 /// The keys at the top of a file for Prometheus's JMX exporter.
 const EXPORTER_KEYS: &str = "\

@@ -11,11 +11,11 @@ mod settings;
 use super::difference::{Difference, Kind, Shown};
 use super::pair::Pair;
 use super::side::Side;
-use engine::cluster::storage::disks::Disk;
-use engine::cluster::storage::partly_known::PartlyKnown;
-use engine::subject::{Subject, TaskEffect};
+use kraftlint_model::storage::disks::Disk;
+use kraftlint_model::storage::partly_known::PartlyKnown;
+use kraftlint_model::subject::{Subject, TaskEffect};
+use kraftlint_reading::container::MountSource;
 use pointers::Pointers;
-use reading::container::MountSource;
 
 pub(super) use files::is_start_script;
 

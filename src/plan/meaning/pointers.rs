@@ -7,11 +7,11 @@ use super::fields::Keys;
 use crate::plan::document::Document;
 use crate::plan::pair::Pair;
 use crate::plan::side::Side;
-use engine::cluster::inputs::{Content, Parts};
-use engine::subject::{Route, Subject};
-use reading::hash::HashMap;
-use reading::source::path;
-use reading::words::{contains_any, starts_with_any};
+use kraftlint_model::inputs::{Content, Parts};
+use kraftlint_model::subject::{Route, Subject};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::path;
+use kraftlint_reading::words::{contains_any, starts_with_any};
 
 /// The starts of the JVM's options that name a file.
 const OPTIONS: [(&str, Meaning); 6] = [

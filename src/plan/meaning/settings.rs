@@ -3,8 +3,8 @@
 use super::{Meaning, is_in, knows_disks};
 use crate::plan::pair::Pair;
 use crate::plan::side::without_listener;
-use engine::cluster::Node;
-use engine::kafka::catalog::{self, Scope, Type};
+use kraftlint_knowledge::kafka::catalog::{self, Scope, Type};
+use kraftlint_model::Node;
 
 /// The rules from KL950 on compare these, or other rules report a bad value.
 const JUDGED: &str = "\

@@ -7,12 +7,12 @@ use std::panic;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
-use engine::diagnostic::Severity;
-use engine::report::{Node, Report};
-use engine::settings::Settings;
 use kraftlint::output::Format;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::report::{Node, Report};
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use crate::harness::support::view::{self, View};
 use crate::harness::support::{Complaints, case, run, trial};
@@ -98,7 +98,7 @@ fn fields(line: &str) -> Vec<String> {
 }
 
 fn lint(files: &MemoryFiles) -> Report {
-    engine::lint(files, &[".".to_owned()], &Settings::new()).0
+    kraftlint_engine::lint(files, &[".".to_owned()], &Settings::new()).0
 }
 
 /// kraftlint reads it without a panic, and everything that it reports can be printed and points to existing
@@ -136,7 +136,7 @@ fn known(entries: &[Entry], complaints: &mut Complaints) {
     for entry in entries {
         listed += entry.nodes;
         let report = entry.report();
-        let kraft = |c: &&engine::report::Cluster| {
+        let kraft = |c: &&kraftlint_checks::report::Cluster| {
             c.nodes.iter().any(|n| n.roles.as_ref().is_none_or(|roles| !roles.is_empty()))
         };
         for node in report.clusters.iter().filter(kraft).flat_map(|c| &c.nodes) {

@@ -12,7 +12,7 @@ pub(super) fn trials() -> Vec<Trial> {
 fn discovery(complaints: &mut Complaints) {
     let cases = case::all();
     complaints.check(!cases.is_empty(), || "no case.toml was found below testcases/".to_owned());
-    let rules = engine::diagnostic::code::META.len();
+    let rules = kraftlint_checks::diagnostic::code::META.len();
     complaints.equal("pages below rules/", &rules, &page::all().len());
     for snapshot in case::files_named(&case::root().join("testcases"), "expected.snap") {
         let toml = snapshot.with_file_name("case.toml");

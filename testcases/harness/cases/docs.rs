@@ -21,8 +21,8 @@ use crate::harness::support::folders::{copy, empty};
 use crate::harness::support::generated_docs::{generated, is_update};
 use crate::harness::support::page::patched;
 use crate::harness::support::{Complaints, Test, case, child, needs, run, scratch, trial};
-use engine::diagnostic::code::META;
-use engine::kafka::version::{Release, VersionSet};
+use kraftlint_checks::diagnostic::code::META;
+use kraftlint_knowledge::kafka::version::{Release, VersionSet};
 use libtest_mimic::Trial;
 use tempfile::TempDir;
 

@@ -7,9 +7,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
-use engine::report::Report;
 use kraftlint::for_tests;
 use kraftlint::output::{Format, Options};
+use kraftlint_checks::report::Report;
 use libtest_mimic::Trial;
 use serde_json::Value;
 
@@ -74,7 +74,7 @@ fn by_program(case: &Case, complaints: &mut Complaints) {
     if is_alone && let Some(files) = case.files() {
         let (mut settings, roots) = case::settings(&case.args);
         settings.path_base = case.path_base();
-        let (report, _) = engine::lint(&files, &roots, &settings);
+        let (report, _) = kraftlint_engine::lint(&files, &roots, &settings);
         let bare = without_arguments(&ran.out);
         complaints.check(run::render(&report, Format::Json) == bare, || {
             "lint() over the files in memory and the program give different JSON".to_owned()
@@ -178,9 +178,9 @@ fn exit_code(case: &Case, json: &View) -> i32 {
         return 3;
     }
     let rank = |d: &Value| match text(&d["severity"]) {
-        "error" => engine::diagnostic::Severity::Error,
-        "warning" => engine::diagnostic::Severity::Warning,
-        _ => engine::diagnostic::Severity::Info,
+        "error" => kraftlint_checks::diagnostic::Severity::Error,
+        "warning" => kraftlint_checks::diagnostic::Severity::Warning,
+        _ => kraftlint_checks::diagnostic::Severity::Info,
     };
     i32::from(settings.fail_on.is_some_and(|least| json.diagnostics().iter().any(|d| rank(d) >= least)))
 }

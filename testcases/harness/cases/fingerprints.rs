@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
-use engine::report::Report;
+use kraftlint_checks::report::Report;
 use libtest_mimic::Trial;
 
 use crate::harness::support::case::{self, Case};

@@ -2,10 +2,10 @@
 
 use std::fs;
 
-use engine::diagnostic::code::META;
-use engine::rules::log::faults_in;
 use kraftlint::for_tests;
 use kraftlint::output::Options;
+use kraftlint_checks::diagnostic::code::META;
+use kraftlint_checks::log::faults_in;
 use libtest_mimic::Trial;
 
 use crate::harness::support::folders::empty;
@@ -64,7 +64,7 @@ fn comes_first(code: &str, example: &Example, lines: &[String], c: &mut Complain
 
 fn in_memory(example: &Example, lines: &[String]) -> Vec<String> {
     let (settings, roots) = case::settings(&example.args);
-    let (report, _) = engine::lint(&example.files, &roots, &settings);
+    let (report, _) = kraftlint_engine::lint(&example.files, &roots, &settings);
 
     let answer = |line: &String| {
         let mut out = Vec::new();

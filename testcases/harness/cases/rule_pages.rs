@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::sync::Arc;
 
-use engine::diagnostic::code::META;
-use engine::diagnostic::{Safety, Severity};
 use kraftlint::output::Format;
+use kraftlint_checks::diagnostic::code::META;
+use kraftlint_checks::diagnostic::{Safety, Severity};
 use libtest_mimic::Trial;
 use serde_yaml::Value;
 
@@ -122,7 +122,7 @@ fn front_matter(page: &Page, complaints: &mut Complaints) {
         ("summary", meta.summary),
         ("severity", meta.severity.name()),
         ("effect", meta.effect.name()),
-        ("refused-by", meta.refused_by.map_or("", engine::diagnostic::RefusedBy::name)),
+        ("refused-by", meta.refused_by.map_or("", kraftlint_checks::diagnostic::RefusedBy::name)),
         ("since", meta.since),
     ] {
         complaints.equal(key, &known, &get(key));
@@ -164,7 +164,7 @@ fn found(code: &str, example: &Example) -> String {
         && !example.args.iter().any(|arg| arg == "--before" || arg == "--state")
     {
         let (settings, roots) = case::settings(&example.args);
-        return run::render(&engine::lint(&example.files, &roots, &settings).0, Format::Json);
+        return run::render(&kraftlint_engine::lint(&example.files, &roots, &settings).0, Format::Json);
     }
     let folder = empty(&format!("page-{code}-{}", example.heading.replace(' ', "-")));
     for (name, text) in example.files.iter() {

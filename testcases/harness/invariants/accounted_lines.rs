@@ -5,10 +5,10 @@
 use std::ops::Range;
 use std::sync::LazyLock;
 
-use engine::report::Report;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::by_name;
+use kraftlint_reading::source::{Files as _, path};
 use libtest_mimic::Trial;
-use reading::by_name;
-use reading::source::{Files as _, path};
 use regex::Regex;
 
 use crate::harness::support::Complaints;
@@ -54,7 +54,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
 }
 
 fn each_line(subject: &Subject, complaints: &mut Complaints) {
-    let (report, model) = engine::lint(&*subject.files, &subject.roots, &subject.settings);
+    let (report, model) = kraftlint_engine::lint(&*subject.files, &subject.roots, &subject.settings);
     let mut places = Vec::new();
     for node in &model.nodes {
         for setting in node.settings.iter() {

@@ -58,17 +58,17 @@ enum Layer<'m> {
     Base,
     Theme(&'m str),
     Run,
-    /// `lib.rs` and `rules/mod.rs`, which name what other packages get.
+    /// `lib.rs`, which names what other packages get.
     Exports,
 }
 
 impl<'m> Layer<'m> {
     fn of(module: &'m str) -> Layer<'m> {
         match Vec::from_iter(module.split("::"))[..] {
-            ["base", ..] => Layer::Base,
+            ["base", ..] | ["rules"] => Layer::Base,
             ["rules", theme, ..] => Layer::Theme(theme),
             ["run", ..] => Layer::Run,
-            ["" | "rules"] => Layer::Exports,
+            [""] => Layer::Exports,
             _ => panic!("{module} belongs in base/, rules/ or run/"),
         }
     }

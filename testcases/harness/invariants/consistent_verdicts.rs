@@ -4,13 +4,13 @@
 
 use std::fmt::Write as _;
 
-use engine::diagnostic::code::META;
-use engine::diagnostic::{Diagnostic, Effect, Severity};
-use engine::report::{ClusterVerdict, Formation, FoundingCheck, Report, Status};
-use engine::settings::Settings;
 use kraftlint::output::Format;
+use kraftlint_checks::diagnostic::code::META;
+use kraftlint_checks::diagnostic::{Diagnostic, Effect, Severity};
+use kraftlint_checks::report::{ClusterVerdict, Formation, FoundingCheck, Report, Status};
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use crate::harness::support::invariant::invariant;
 use crate::harness::support::subject::Subject;

@@ -2,11 +2,11 @@
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
+use kraftlint_reading::source::MemoryFiles;
 use proptest::collection::vec;
 use proptest::prelude::{Strategy, any};
 use proptest::prop_oneof;
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestRng, TestRunner};
-use reading::source::MemoryFiles;
 
 /// Each seed is tried with this many series of random numbers.
 pub(super) const PARTS: u8 = 4;

@@ -3,13 +3,13 @@
 //!
 //! Each encoding is tried on all files at once, and on some files alone. `KRAFTLINT_SEED=N` chooses others.
 
-use engine::diagnostic::Severity;
-use engine::report::Report;
-use engine::settings::{Selection, Settings};
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::{Selection, Settings};
+use kraftlint_reading::by_name;
+use kraftlint_reading::source::without_mark;
+use kraftlint_reading::words::contains_any;
 use libtest_mimic::Trial;
-use reading::by_name;
-use reading::source::without_mark;
-use reading::words::contains_any;
 
 use crate::harness::support::Complaints;
 use crate::harness::support::invariant::{changed, invariant, numbers};
@@ -47,7 +47,7 @@ fn fails_or_names_cause(subject: &Subject, complaints: &mut Complaints) {
             // A case may select its own rule only, which hides the findings about encodings.
             let with_all_rules = || {
                 let settings = Settings { selection: Selection::default(), ..subject.settings.clone() };
-                engine::lint(&files, &subject.roots, &settings).0
+                kraftlint_engine::lint(&files, &subject.roots, &settings).0
             };
             complaints
                 .check(has_error(&subject.lint_files(&files)) || names_encoding(&with_all_rules()), || {

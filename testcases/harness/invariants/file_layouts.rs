@@ -4,11 +4,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use engine::cluster::{Model, Node, Platform};
-use engine::diagnostic::{Diagnostic, Severity};
-use engine::report::Report;
+use kraftlint_checks::diagnostic::{Diagnostic, Severity};
+use kraftlint_checks::report::Report;
+use kraftlint_model::{Model, Node, Platform};
+use kraftlint_reading::source::{MemoryFiles, path};
 use libtest_mimic::Trial;
-use reading::source::{MemoryFiles, path};
 
 use crate::harness::support::Complaints;
 use crate::harness::support::exceptions::{Exception, invariant_except};
@@ -154,7 +154,7 @@ fn is_property_file(name: &str) -> bool {
 /// The files of the nodes and their folders get random names, and Kafka's samples are put beside them.
 fn renamed(subject: &Subject, complaints: &mut Complaints) {
     let (code, _) = rule(subject).unwrap();
-    let (report, model) = engine::lint(&*subject.files, &subject.roots, &subject.settings);
+    let (report, model) = kraftlint_engine::lint(&*subject.files, &subject.roots, &subject.settings);
     let of_nodes = BTreeSet::from_iter(
         plain_nodes(&report, &model).iter().map(|node| report.sources.name(node.anchor.file)),
     );
@@ -221,7 +221,7 @@ fn add_samples(files: &mut MemoryFiles, folder: &str) {
 /// The nodes lose the keys that the finding does not compare: first all of them, then a random half.
 fn shortened(subject: &Subject, complaints: &mut Complaints) {
     let (code, compared) = rule(subject).unwrap();
-    let (report, model) = engine::lint(&*subject.files, &subject.roots, &subject.settings);
+    let (report, model) = kraftlint_engine::lint(&*subject.files, &subject.roots, &subject.settings);
     if faults(&report, code).is_empty() {
         return;
     }

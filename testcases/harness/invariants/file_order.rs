@@ -3,10 +3,10 @@
 
 use std::thread;
 
-use engine::report::Report;
 use kraftlint::output::Format;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::{Candidate, Files, Kind, MemoryFiles, ReadError, path};
 use libtest_mimic::Trial;
-use reading::source::{Candidate, Files, Kind, MemoryFiles, ReadError, path};
 
 use crate::harness::support::subject::Subject;
 use crate::harness::support::{run, sample, trial};
@@ -110,7 +110,7 @@ fn moved(subject: &Subject) -> Report {
     for named in [&mut settings.compose.files, &mut settings.compose.env_files] {
         *named = named.iter().map(below).collect();
     }
-    engine::lint(&files, &subject.roots.iter().map(below).collect::<Vec<_>>(), &settings).0
+    kraftlint_engine::lint(&files, &subject.roots.iter().map(below).collect::<Vec<_>>(), &settings).0
 }
 
 /// What was found where, without the folders.

@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use engine::diagnostic::{Code, Diagnostic, RefusedBy, Severity};
-use engine::report::Report;
+use kraftlint_checks::diagnostic::{Code, Diagnostic, RefusedBy, Severity};
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::path;
 use libtest_mimic::Trial;
-use reading::source::path;
 use serde::Deserialize as _;
 use serde_yaml::Value;
 

@@ -3,8 +3,8 @@
 //!
 //! Each case has its own seed, from its name. `KRAFTLINT_SEED=N` hides other variables.
 
-use engine::diagnostic::{Code, Severity};
-use engine::report::Report;
+use kraftlint_checks::diagnostic::{Code, Severity};
+use kraftlint_checks::report::Report;
 use libtest_mimic::Trial;
 use serde_yaml::{Mapping, Value};
 

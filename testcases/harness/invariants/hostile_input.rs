@@ -5,10 +5,10 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::panic::{self, AssertUnwindSafe};
 use std::sync::{Mutex, PoisonError};
 
-use engine::settings::Settings;
 use kraftlint::output::Format;
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use super::corruption::{self, CASES, PARTS, SEEDS};
 use super::output_schemas;
@@ -36,7 +36,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
 }
 
 fn unharmed(files: &MemoryFiles) -> bool {
-    engine::lint(files, &[".".to_owned()], &Settings::new()).0.node_count() > 0
+    kraftlint_engine::lint(files, &[".".to_owned()], &Settings::new()).0.node_count() > 0
 }
 
 fn cut(subject: &Subject, complaints: &mut Complaints) {
@@ -49,7 +49,7 @@ fn survives(files: &MemoryFiles) -> Result<(), String> {
     let dump =
         || files.iter().map(|(n, b)| format!("\n{n}: {:?}", String::from_utf8_lossy(b))).collect::<String>();
     let told = panic::catch_unwind(AssertUnwindSafe(|| {
-        let (report, _) = engine::lint(files, &[".".to_owned()], &Settings::new());
+        let (report, _) = kraftlint_engine::lint(files, &[".".to_owned()], &Settings::new());
         // Snippets are the most difficult part to render.
         _ = run::render(&report, Format::Full);
         (run::render(&report, Format::Json), report)

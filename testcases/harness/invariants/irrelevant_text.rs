@@ -5,9 +5,9 @@
 
 use std::collections::BTreeSet;
 
-use engine::report::Report;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::path;
 use libtest_mimic::Trial;
-use reading::source::path;
 
 use super::unrelated_content::some_words;
 use crate::harness::support::Complaints;

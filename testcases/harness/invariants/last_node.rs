@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use engine::diagnostic::Severity;
-use engine::settings::Settings;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use crate::harness::support::{Complaints, trial};
 
@@ -68,7 +68,7 @@ fn is_found(code: &str, files: &MemoryFiles, c: &mut Complaints) {
 
 /// The errors and warnings about the nodes with this `part` in their name.
 fn codes(files: &MemoryFiles, part: &str) -> Vec<&'static str> {
-    let (report, _) = engine::lint(files, &[".".to_owned()], &Settings::new());
+    let (report, _) = kraftlint_engine::lint(files, &[".".to_owned()], &Settings::new());
     let faults = report.diagnostics.iter().filter(|d| d.severity > Severity::Info);
     faults.filter(|d| d.nodes.iter().any(|name| name.contains(part))).map(|d| d.code.id()).collect()
 }

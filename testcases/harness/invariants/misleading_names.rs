@@ -2,9 +2,9 @@
 
 use std::sync::LazyLock;
 
-use engine::report::{Report, Status};
+use kraftlint_checks::report::{Report, Status};
+use kraftlint_reading::source::{MemoryFiles, path};
 use libtest_mimic::Trial;
-use reading::source::{MemoryFiles, path};
 use regex::Regex;
 
 use crate::harness::support::Complaints;

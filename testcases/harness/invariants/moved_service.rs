@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use engine::cluster::{Model, Node, Platform};
-use engine::diagnostic::{Diagnostic, Severity};
-use engine::report::Report;
+use kraftlint_checks::diagnostic::{Diagnostic, Severity};
+use kraftlint_checks::report::Report;
+use kraftlint_model::{Model, Node, Platform};
+use kraftlint_reading::source::path;
 use libtest_mimic::Trial;
-use reading::source::path;
 use serde_yaml::Value;
 
 use crate::harness::support::Complaints;
@@ -36,7 +36,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
 }
 
 fn keeps_faults(subject: &Subject, complaints: &mut Complaints) {
-    let (report, model) = engine::lint(&*subject.files, &subject.roots, &subject.settings);
+    let (report, model) = kraftlint_engine::lint(&*subject.files, &subject.roots, &subject.settings);
     let Some(compose_file) = only_compose_file(subject, &report, &model) else { return };
     let before = faults(&report);
     if before.is_empty() {
@@ -102,7 +102,7 @@ fn as_properties(node: &Node) -> Option<String> {
         text += &format!("{}={}\n", setting.key(), setting.value.known()?);
     }
     for id in &node.cluster_ids {
-        let engine::kafka::cluster_id::IdValue::Known(id) = &id.value else { return None };
+        let kraftlint_knowledge::kafka::cluster_id::IdValue::Known(id) = &id.value else { return None };
         text += &format!("cluster.id={}\n", id.known()?);
     }
     node.is_complete().then_some(text)

@@ -4,8 +4,8 @@
 
 use std::path::Path;
 
+use kraftlint_reading::source::{MemoryFiles, path};
 use libtest_mimic::Trial;
-use reading::source::{MemoryFiles, path};
 
 use crate::harness::support::case::Case;
 use crate::harness::support::{Complaints, run, sample, scratch};

@@ -5,10 +5,10 @@ use std::collections::HashSet;
 use std::fs;
 use std::sync::LazyLock;
 
-use engine::report::Report;
 use jsonschema::Validator;
 use kraftlint::for_tests;
 use kraftlint::output::Format;
+use kraftlint_checks::report::Report;
 use libtest_mimic::Trial;
 use roxmltree::{Document, Node};
 use serde_json::Value;

@@ -1,8 +1,8 @@
 //! What kraftlint writes changes no finding: a run passes with the baseline that was just created, and a baseline or a saved
 //! report that is in the folder does not make the files that it names count as used.
 
+use kraftlint_reading::source::path;
 use libtest_mimic::Trial;
-use reading::source::path;
 use serde_json::Value;
 
 use crate::harness::support::case::Case;

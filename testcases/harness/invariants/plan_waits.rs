@@ -7,11 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use engine::diagnostic::{Code, Severity};
-use engine::report::{ClusterVerdict, Formation, Report};
-use engine::settings::Settings;
+use kraftlint_checks::diagnostic::{Code, Severity};
+use kraftlint_checks::report::{ClusterVerdict, Formation, Report};
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 use serde_json::Value;
 use serde_yaml::Value as Yaml;
 
@@ -68,7 +68,7 @@ fn check(subject: &Subject, c: &mut Complaints) {
 fn lint(files: &Files) -> Report {
     let mut memory = MemoryFiles::default();
     files.iter().for_each(|(name, bytes)| memory.insert(name, bytes.clone()));
-    engine::lint(&memory, &[".".to_owned()], &Settings::new()).0
+    kraftlint_engine::lint(&memory, &[".".to_owned()], &Settings::new()).0
 }
 
 /// The verdict that rules out a quorum, a node or a replica.

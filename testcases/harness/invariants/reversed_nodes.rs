@@ -5,10 +5,10 @@
 
 use std::collections::BTreeSet;
 
-use engine::diagnostic::Diagnostic;
-use engine::report::Report;
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::{MemoryFiles, path};
 use libtest_mimic::Trial;
-use reading::source::{MemoryFiles, path};
 use serde::Deserialize as _;
 use serde_yaml::Value;
 

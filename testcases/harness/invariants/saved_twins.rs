@@ -4,11 +4,11 @@
 
 use std::collections::BTreeSet;
 
-use engine::cluster::Node;
-use engine::kafka::setting::Origin;
-use engine::report::{Report, Status};
+use kraftlint_checks::report::{Report, Status};
+use kraftlint_knowledge::kafka::setting::Origin;
+use kraftlint_model::Node;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use crate::harness::support::Complaints;
 use crate::harness::support::invariant::{changed, invariant};
@@ -30,7 +30,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
 }
 
 fn hides_nothing(subject: &Subject, complaints: &mut Complaints) {
-    let (healthy, model) = engine::lint(&*subject.files, &subject.roots, &subject.settings);
+    let (healthy, model) = kraftlint_engine::lint(&*subject.files, &subject.roots, &subject.settings);
     let nodes = Vec::from_iter(&model.nodes);
     let (Some(first), Some(last)) = (nodes.first(), nodes.last()) else { return };
     if !faults(&healthy).is_empty() {

@@ -1,9 +1,9 @@
 //! A fault in a script is found whatever the script and its folder are called, and however many nodes run it.
 
-use engine::diagnostic::Severity;
-use engine::settings::Settings;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use crate::harness::support::{Complaints, trial};
 
@@ -32,7 +32,7 @@ fn finds_faults(script: &str, nodes: usize, complaints: &mut Complaints) {
 
     for (code, commands) in FAULTS {
         files.insert(script, format!("#!/usr/bin/env bash\n{commands}\n"));
-        let (report, _) = engine::lint(&files, &[".".to_owned()], &Settings::default());
+        let (report, _) = kraftlint_engine::lint(&files, &[".".to_owned()], &Settings::default());
         let faults = report.diagnostics.iter().filter(|found| found.severity > Severity::Info);
         complaints.equal(script, &vec![code], &faults.map(|found| found.code.id()).collect());
     }

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use engine::diagnostic::Severity;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use crate::harness::support::{case, sample, trial};
 
@@ -187,6 +187,6 @@ fn codes(form: Form, nodes: &[Node]) -> Vec<&'static str> {
     let mut files = MemoryFiles::default();
     texts.into_iter().for_each(|(name, text)| files.insert(&name, text));
     let (settings, roots) = case::settings(&[]);
-    let found = engine::lint(&files, &roots, &settings).0.diagnostics;
+    let found = kraftlint_engine::lint(&files, &roots, &settings).0.diagnostics;
     found.iter().filter(|d| d.severity != Severity::Info).map(|d| d.code.meta().id).collect()
 }

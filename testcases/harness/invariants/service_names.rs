@@ -3,11 +3,11 @@
 //! That holds because only masking, escaping, the layout and completion of commands, and the playground's links to rules read the
 //! words of a message or a help.
 
-use engine::report::Report;
-use engine::settings::{Detail, Settings};
 use kraftlint::output::Format;
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::{Detail, Settings};
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use crate::harness::support::{Complaints, run, trial};
 
@@ -53,7 +53,12 @@ fn lint(service: &str, (right, wrong): (&str, &str)) -> Report {
             if rack == "1" { text.replace(right, wrong) } else { text },
         );
     }
-    engine::lint(&files, &[".".to_owned()], &Settings { detail: Detail::Settings, ..Settings::new() }).0
+    kraftlint_engine::lint(
+        &files,
+        &[".".to_owned()],
+        &Settings { detail: Detail::Settings, ..Settings::new() },
+    )
+    .0
 }
 
 fn same_prose(word: &str, complaints: &mut Complaints) {

@@ -5,11 +5,11 @@
 
 use std::collections::BTreeSet;
 
-use engine::kafka::version::VersionSet;
-use engine::report::Report;
-use engine::settings::Settings;
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::Settings;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_reading::source::{Files, MemoryFiles};
 use libtest_mimic::Trial;
-use reading::source::{Files, MemoryFiles};
 
 use super::file_order::Shuffled;
 use crate::harness::support::{Complaints, trial};
@@ -251,7 +251,7 @@ fn compose(shape: &Shape, node: &Node) -> (String, String) {
 /// The findings of a report, independent of how the cluster is written: the file of a label may be a `.env`,
 /// but its folder is always the host.
 fn signature(report: &Report, only_errors: bool) -> BTreeSet<(String, &'static str, usize)> {
-    let one = |d: &engine::diagnostic::Diagnostic| {
+    let one = |d: &kraftlint_checks::diagnostic::Diagnostic| {
         let host = |path: &str| path.split('/').next().unwrap_or("").to_owned();
         let hosts: BTreeSet<_> = d.labels().map(|(l, _)| host(report.sources.name(l.span.file))).collect();
         (d.code.id().to_owned(), d.severity.name(), hosts.len())
@@ -259,7 +259,7 @@ fn signature(report: &Report, only_errors: bool) -> BTreeSet<(String, &'static s
     let wanted = report
         .diagnostics
         .iter()
-        .filter(|d| !only_errors || d.severity == engine::diagnostic::Severity::Error);
+        .filter(|d| !only_errors || d.severity == kraftlint_checks::diagnostic::Severity::Error);
     wanted.map(one).collect()
 }
 
@@ -272,7 +272,7 @@ fn settings(kind: Kind) -> Settings {
 }
 
 fn lint(files: &dyn Files, kind: Kind) -> Report {
-    engine::lint(files, &[".".to_owned()], &settings(kind)).0
+    kraftlint_engine::lint(files, &[".".to_owned()], &settings(kind)).0
 }
 
 type Change = fn(&mut Shape);
@@ -363,7 +363,7 @@ fn reordered(kind: Kind, slip: &str, complaints: &mut Complaints) {
 fn roots(kind: Kind, slip: &str, complaints: &mut Complaints) {
     let files = files(&Shape::plain(kind), slip);
     let roots = ["host3", "host1", "host2"].map(str::to_owned);
-    let (report, _) = engine::lint(&files, &roots, &settings(kind));
+    let (report, _) = kraftlint_engine::lint(&files, &roots, &settings(kind));
     expect(&report, slip, complaints);
     compare(&lint(&files, kind), &report, complaints);
 }

@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 use std::sync::LazyLock;
 
+use kraftlint_reading::source::path;
 use libtest_mimic::Trial;
-use reading::source::path;
 
 use crate::harness::support::invariant::{Written, changed, findings, invariant, numbers, same};
 use crate::harness::support::subject::Subject;

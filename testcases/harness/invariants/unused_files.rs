@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use engine::cluster::{Model, Node, Platform};
-use engine::diagnostic::{Diagnostic, Severity};
-use engine::report::Report;
+use kraftlint_checks::diagnostic::{Diagnostic, Severity};
+use kraftlint_checks::report::Report;
+use kraftlint_model::{Model, Node, Platform};
+use kraftlint_reading::source::path;
 use libtest_mimic::Trial;
-use reading::source::path;
 
 use crate::harness::support::invariant::{changed, invariant, same};
 use crate::harness::support::subject::Subject;
@@ -82,7 +82,7 @@ fn changes_nothing(subject: &Subject, c: &mut Complaints) {
     if !path::file_name(compose_file).contains("compose") || subject.roots != ["."] {
         return;
     }
-    let (report, model) = engine::lint(&*subject.files, &subject.roots, &subject.settings);
+    let (report, model) = kraftlint_engine::lint(&*subject.files, &subject.roots, &subject.settings);
     let Some(voters) = voters_of_project(&report, &model) else { return };
 
     for (name, id, host) in UNUSED {

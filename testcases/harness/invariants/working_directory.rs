@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use kraftlint_reading::source::path;
 use libtest_mimic::Trial;
-use reading::source::path;
 use serde_json::Value;
 
 use crate::harness::support::case::{self, Case};

@@ -3,13 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use engine::cluster::Model;
-use engine::report::Report;
-use engine::settings::{Detail, Settings};
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::{Detail, Settings};
+use kraftlint_model::Model;
+use kraftlint_reading::properties;
+use kraftlint_reading::source::{FileId, MemoryFiles};
+use kraftlint_reading::text::HOLE;
 use libtest_mimic::Trial;
-use reading::properties;
-use reading::source::{FileId, MemoryFiles};
-use reading::text::HOLE;
 use serde_json::Value;
 
 use crate::harness::support::{Complaints, case, run, trial};
@@ -49,7 +49,8 @@ fn replay(c: &mut Complaints, project: &Value) {
     for (host, text) in texts("hosts") {
         let Some(node) = nodes.get(host) else { continue };
         let real =
-            properties::parse_file(FileId(0), &reading::source::Content::decode(text.as_bytes())).properties;
+            properties::parse_file(FileId(0), &kraftlint_reading::source::Content::decode(text.as_bytes()))
+                .properties;
         let real: BTreeMap<_, _> = real.iter().map(|line| (line.key.as_str(), line.value.as_str())).collect();
         for setting in node.settings.iter() {
             c.check(real.contains_key(setting.key()), || format!("{host} does not have {}", setting.key()));
@@ -58,7 +59,7 @@ fn replay(c: &mut Complaints, project: &Value) {
             let own = node.settings.get(key).map(|setting| setting.value.as_str());
             if key.starts_with("unknown.") || (key.starts_with("either.") && own != Some(value)) {
                 let fits = own.map_or(node.incomplete.is_some(), |own| {
-                    own.contains(HOLE) && engine::script::fits(own, value)
+                    own.contains(HOLE) && kraftlint_knowledge::script::fits(own, value)
                 });
                 c.check(fits, || format!("{key} of {host} is {value:?}, which {own:?} must leave open"));
             } else {
@@ -71,7 +72,11 @@ fn replay(c: &mut Complaints, project: &Value) {
 fn lint<'t>(texts: impl IntoIterator<Item = (&'t str, &'t str)>) -> (Report, Model) {
     let mut files = MemoryFiles::default();
     texts.into_iter().for_each(|(name, text)| files.insert(name, text));
-    engine::lint(&files, &[".".to_owned()], &Settings { detail: Detail::Settings, ..Settings::default() })
+    kraftlint_engine::lint(
+        &files,
+        &[".".to_owned()],
+        &Settings { detail: Detail::Settings, ..Settings::default() },
+    )
 }
 
 /// Each secret is next to a fault, and goes into a setting that is no secret.

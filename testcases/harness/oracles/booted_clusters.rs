@@ -7,12 +7,12 @@ use std::fmt::Write as _;
 use super::recorded;
 use crate::harness::support::view::text;
 use crate::harness::support::{Complaints, generated_docs, trial};
-use engine::diagnostic::Severity;
-use engine::kafka::version::VersionSet;
-use engine::report::{Forms, Report};
-use engine::settings::{Detail, Settings};
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::report::{Forms, Report};
+use kraftlint_checks::settings::{Detail, Settings};
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 use serde_json::Value;
 
 pub(super) fn trials() -> Vec<Trial> {
@@ -78,7 +78,7 @@ pub(super) fn lint(case: &Value, release: &str) -> Vec<(bool, Report)> {
     let modes = if has("mirror-maker") { vec![false] } else { vec![false, true] };
     let run = |one_cluster| {
         let settings = Settings { one_cluster, ..settings.clone() };
-        (one_cluster, engine::lint(&files, &[".".to_owned()], &settings).0)
+        (one_cluster, kraftlint_engine::lint(&files, &[".".to_owned()], &settings).0)
     };
     modes.into_iter().map(run).collect()
 }
@@ -93,7 +93,7 @@ fn finds(report: &Report, fault: &str, is_whole: bool) -> bool {
 }
 
 fn list(report: &Report) -> String {
-    let line = |d: &engine::diagnostic::Diagnostic| {
+    let line = |d: &kraftlint_checks::diagnostic::Diagnostic| {
         let file = report.sources.file(d.primary.span.file).name();
         format!("    {} {} {file}: {}\n", d.severity.name(), d.code.id(), d.message)
     };

@@ -4,10 +4,10 @@
 use super::recorded;
 use crate::harness::support::view::text;
 use crate::harness::support::{Complaints, sample, trial};
-use engine::kafka::version::{Release, VersionSet};
-use engine::settings::Settings;
+use kraftlint_checks::settings::Settings;
+use kraftlint_knowledge::kafka::version::{Release, VersionSet};
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 pub(super) fn trials() -> Vec<Trial> {
     vec![trial("clients::constructors".to_owned(), replay)]
@@ -21,7 +21,7 @@ fn replay(complaints: &mut Complaints) {
         files.insert(&format!("{kind}.properties"), text(&case["file"]).as_bytes().to_vec());
         let mut settings = Settings::new();
         settings.kafka_version = Some(VersionSet::all());
-        let (report, _) = engine::lint(&files, &[".".to_owned()], &settings);
+        let (report, _) = kraftlint_engine::lint(&files, &[".".to_owned()], &settings);
         let mut clients = report.clusters.iter().flat_map(|c| &c.clients);
         let (Some(client), None) = (clients.next(), clients.next()) else {
             complaints.add(format!("{case}\n  is not one client"));

@@ -5,11 +5,11 @@
 
 use std::collections::BTreeSet;
 
-use engine::path_base::PathBase;
 use kraftlint::for_tests;
-use reading::compose;
-use reading::compose::Options;
-use reading::source::{MemoryFiles, Sources};
+use kraftlint_checks::path_base::PathBase;
+use kraftlint_reading::compose;
+use kraftlint_reading::compose::Options;
+use kraftlint_reading::source::{MemoryFiles, Sources};
 use serde_json::{Map, Value, json};
 
 /// The folder of the project.

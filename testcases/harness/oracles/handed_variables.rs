@@ -1,11 +1,11 @@
 //! The variables that reach Compose, as kraftlint reads them and as make and bash passed them on (`oracle/starts/`).
 
-use engine::cluster::doubts::Target;
-use engine::cluster::{Model, Node};
-use engine::settings::Settings;
+use kraftlint_checks::settings::Settings;
+use kraftlint_model::doubts::Target;
+use kraftlint_model::{Model, Node};
+use kraftlint_reading::compose::Basis;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::compose::Basis;
-use reading::source::MemoryFiles;
 use serde_json::Value;
 
 use crate::harness::support::{Complaints, case, trial};
@@ -64,7 +64,7 @@ fn model_with(recorded: &Value) -> Model {
     for (name, text) in recorded.as_object().unwrap() {
         files.insert(name, text.as_str().unwrap());
     }
-    engine::lint(&files, &[".".to_owned()], &Settings::default()).1
+    kraftlint_engine::lint(&files, &[".".to_owned()], &Settings::default()).1
 }
 
 fn doubts_id(model: &Model, node: &Node) -> bool {

@@ -5,16 +5,16 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fs;
 
-use engine::image::{
+use kraftlint_knowledge::image::{
     ConfigFile, Container, Environment, Family, IMAGES, LogDirs, Started, of_family, recognise,
 };
-use engine::kafka::setting::{KafkaSettings, Origin, Setting};
-use engine::kafka::version::VersionSet;
+use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_reading::container::Variable;
+use kraftlint_reading::properties::{self, Property};
+use kraftlint_reading::source::{FileId, Span};
+use kraftlint_reading::text::{HOLE, Text};
 use libtest_mimic::Trial;
-use reading::container::Variable;
-use reading::properties::{self, Property};
-use reading::source::{FileId, Span};
-use reading::text::{HOLE, Text};
 use serde_json::Value;
 
 use crate::harness::support::view::text;

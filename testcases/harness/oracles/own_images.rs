@@ -1,10 +1,10 @@
 //! Images with start scripts of their own, as kraftlint reads them and as bash ran them (`oracle/starts/`).
 
 use crate::harness::support::{Complaints, case, trial};
-use engine::kafka::cluster_id::IdValue;
-use engine::settings::Settings;
+use kraftlint_checks::settings::Settings;
+use kraftlint_knowledge::kafka::cluster_id::IdValue;
+use kraftlint_reading::source::{FileId, MemoryFiles};
 use libtest_mimic::Trial;
-use reading::source::{FileId, MemoryFiles};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -39,11 +39,11 @@ fn compare(case: &Value) -> Result<bool, String> {
     for (name, text) in case["files"].as_object().unwrap() {
         files.insert(name, text.as_str().unwrap());
     }
-    let (_, model) = engine::lint(&files, &[".".to_owned()], &Settings::default());
+    let (_, model) = kraftlint_engine::lint(&files, &[".".to_owned()], &Settings::default());
     let [node] = &*model.nodes else { return Err(format!("{} nodes", model.nodes.len())) };
 
-    let text = engine::script::text_of(FileId(0), case["started"].as_str().unwrap());
-    let parsed = reading::properties::parse_text(text.slice());
+    let text = kraftlint_knowledge::script::text_of(FileId(0), case["started"].as_str().unwrap());
+    let parsed = kraftlint_reading::properties::parse_text(text.slice());
     let real =
         BTreeMap::from_iter(parsed.properties.iter().map(|line| (line.key.as_str(), line.value.as_str())));
     let mut is_known = node.is_complete();

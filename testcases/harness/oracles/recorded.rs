@@ -1,6 +1,6 @@
 //! What the real Kafka did, as recorded in `oracle/kafka`.
 
-use engine::kafka::version::{Release, VersionSet};
+use kraftlint_knowledge::kafka::version::{Release, VersionSet};
 use serde_json::Value;
 
 use crate::harness::support::case;

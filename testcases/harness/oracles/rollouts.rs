@@ -3,12 +3,12 @@
 
 use std::fmt::Write as _;
 
-use engine::diagnostic::Severity;
-use engine::kafka::version::VersionSet;
-use engine::rules::Revision;
-use engine::settings::Settings;
+use kraftlint_checks::Revision;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::settings::Settings;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 use serde_json::Value;
 
 use super::recorded;
@@ -57,5 +57,5 @@ fn lint(before: Option<&Revision>, state: &Value) -> Revision {
     }
     let settings =
         Settings { kafka_version: Some(VersionSet::parse(text(&state["release"]))), ..Settings::new() };
-    engine::lint_since(before, &files, &[".".to_owned()], &settings)
+    kraftlint_engine::lint_since(before, &files, &[".".to_owned()], &settings)
 }

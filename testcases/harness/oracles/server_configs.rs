@@ -8,12 +8,12 @@ use std::sync::{LazyLock, OnceLock};
 use super::recorded::{self, refused, releases};
 use crate::harness::support::view::text;
 use crate::harness::support::{Complaints, generated_docs, sample, trial};
-use engine::diagnostic::Severity;
-use engine::kafka::version::{Release, VersionSet};
-use engine::report::{Config, Report};
-use engine::settings::Settings;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::report::{Config, Report};
+use kraftlint_checks::settings::Settings;
+use kraftlint_knowledge::kafka::version::{Release, VersionSet};
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 use serde_json::Value;
 
 /// Values that Kafka may or may not accept, depending on things outside the files: a plugin's class, or the
@@ -42,7 +42,7 @@ fn lint(case: &Value, versions: VersionSet) -> Report {
     files.insert("server.properties", text(&case["text"]).as_bytes().to_vec());
     let mut settings = Settings::new();
     settings.kafka_version = Some(versions);
-    engine::lint(&files, &[".".to_owned()], &settings).0
+    kraftlint_engine::lint(&files, &[".".to_owned()], &settings).0
 }
 
 fn replay(part: usize, complaints: &mut Complaints) {

@@ -3,10 +3,10 @@
 //! `KRAFTLINT_SEED=7` generates other scripts.
 
 use crate::harness::support::{Complaints, child, needs, sample, scratch, trial};
-use engine::diagnostic::Code;
-use engine::settings::Settings;
+use kraftlint_checks::diagnostic::Code;
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 use std::collections::BTreeMap;
 
 const FILE: &str = "process.roles=broker,controller\nnode.id=4\ncontroller.listener.names=RAFT\nlisteners=IN://:7092,RAFT://:7093\n\
@@ -65,7 +65,7 @@ fn syntax_errors(complaints: &mut Complaints) {
         for removed in 0..=words.len() {
             let kept = words.iter().enumerate().filter(|(index, _)| *index != removed);
             let damaged = Vec::from_iter(kept.map(|(_, word)| *word)).join(" ");
-            if engine::script::syntax_error(&damaged).is_none() {
+            if kraftlint_knowledge::script::syntax_error(&damaged).is_none() {
                 continue;
             }
             errors += 1;
@@ -114,7 +114,7 @@ fn compare(commands: &str, folder: &str, complaints: &mut Complaints) -> bool {
     for (form, texts) in forms {
         let mut files = MemoryFiles::default();
         texts.into_iter().for_each(|(name, text)| files.insert(name, text));
-        let (report, model) = engine::lint(&files, &[".".to_owned()], &Settings::default());
+        let (report, model) = kraftlint_engine::lint(&files, &[".".to_owned()], &Settings::default());
         let mut complain =
             |what: String| complaints.add(format!("{form}: {what}: {}", commands.replace('\n', "¶")));
         let Some(node) = model.nodes.iter().next() else {
@@ -164,7 +164,10 @@ fn by_bash(commands: &str, folder: &str) -> BTreeMap<String, String> {
         .output()
         .unwrap();
     assert_eq!(ran.status.code(), Some(77), "bash does not get to the end of {commands}");
-    let text = engine::script::text_of(reading::source::FileId(0), &std::fs::read_to_string(file).unwrap());
-    let parsed = reading::properties::parse_text(text.slice());
+    let text = kraftlint_knowledge::script::text_of(
+        kraftlint_reading::source::FileId(0),
+        &std::fs::read_to_string(file).unwrap(),
+    );
+    let parsed = kraftlint_reading::properties::parse_text(text.slice());
     parsed.properties.iter().map(|p| (p.key.as_str().to_owned(), p.value.as_str().to_owned())).collect()
 }

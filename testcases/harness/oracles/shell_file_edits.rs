@@ -2,9 +2,9 @@
 
 use std::fs;
 
-use engine::script::{Disk, Shell, text_of};
+use kraftlint_knowledge::script::{Disk, Shell, text_of};
+use kraftlint_reading::source::FileId;
 use libtest_mimic::Trial;
-use reading::source::FileId;
 
 use crate::harness::support::{Complaints, child, needs, run, scratch, trial};
 

@@ -4,8 +4,8 @@
 use super::recorded;
 use super::storage_tool::{files, refusals};
 use crate::harness::support::{Complaints, sample, trial};
-use engine::kafka::catalog::RELEASES;
-use engine::kafka::version::VersionSet;
+use kraftlint_knowledge::kafka::catalog::RELEASES;
+use kraftlint_knowledge::kafka::version::VersionSet;
 use libtest_mimic::Trial;
 
 pub(super) fn trials() -> Vec<Trial> {

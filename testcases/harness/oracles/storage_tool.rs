@@ -5,10 +5,10 @@
 
 use std::fmt::Write as _;
 
-use engine::diagnostic::{RefusedBy, Severity};
-use engine::kafka::version::VersionSet;
-use engine::settings::Settings;
-use reading::source::MemoryFiles;
+use kraftlint_checks::diagnostic::{RefusedBy, Severity};
+use kraftlint_checks::settings::Settings;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_reading::source::MemoryFiles;
 use serde_json::Value;
 
 /// The folder of a case.
@@ -39,7 +39,7 @@ fn quoted(argument: &str) -> String {
 pub(crate) fn refusals(files: &MemoryFiles, release: &str) -> Vec<&'static str> {
     let mut settings = Settings::new();
     settings.kafka_version = Some(VersionSet::parse(release));
-    let (report, _) = engine::lint(files, &[".".to_owned()], &settings);
+    let (report, _) = kraftlint_engine::lint(files, &[".".to_owned()], &settings);
     let by_tool = |by| matches!(by, Some(RefusedBy::Format | RefusedBy::Config));
     let found = report.diagnostics.iter().filter(|d| d.severity == Severity::Error && by_tool(d.refused_by));
     found.map(|d| d.code.meta().name).collect()

@@ -1,10 +1,10 @@
 //! How many nodes may fail, as `show` says it.
 
-use engine::kafka::version::VersionSet;
-use engine::report::MayFail;
-use engine::settings::{Detail, Settings};
+use kraftlint_checks::report::MayFail;
+use kraftlint_checks::settings::{Detail, Settings};
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use crate::harness::support::{Complaints, trial};
 

@@ -3,9 +3,9 @@
 //! Each line is `ANSWER STEP ; STEP …`. A step is a command, or a task in braces. A line with only commands is tried both as a script
 //! and as a playbook. The voters are 10.6.0.1 to 10.6.0.3, and a broker is 10.6.0.4.
 
-use engine::report::{FoundingCheck, Status};
+use kraftlint_checks::report::{FoundingCheck, Status};
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use crate::harness::support::{Complaints, case, trial};
 
@@ -71,7 +71,7 @@ fn playbook(steps: &[&str]) -> MemoryFiles {
 
 fn answer(files: &MemoryFiles) -> &'static str {
     let (settings, roots) = case::settings(&[]);
-    let (report, _) = engine::lint(files, &roots, &settings);
+    let (report, _) = kraftlint_engine::lint(files, &roots, &settings);
     let mut answers = report.clusters.iter().flat_map(|cluster| &cluster.answers);
     match answers.find(|answer| answer.check == FoundingCheck::ControllerPort).map(|answer| answer.status) {
         Some(Status::Holds) => "holds",

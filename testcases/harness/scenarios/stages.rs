@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use engine::diagnostic::Severity;
-use engine::report::Report;
-use engine::settings::Settings;
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 use tempfile::TempDir;
 
 use crate::harness::support::{Complaints, run, sample, scratch, trial};
@@ -181,7 +181,7 @@ fn edit(files: &mut Files, file: &str, name: &str, value: &str) {
 fn lint(files: &Files) -> Report {
     let mut memory = MemoryFiles::default();
     files.iter().for_each(|(name, text)| memory.insert(name, text.as_str()));
-    engine::lint(&memory, &[".".to_owned()], &Settings::new()).0
+    kraftlint_engine::lint(&memory, &[".".to_owned()], &Settings::new()).0
 }
 
 fn on_disk(files: &Files) -> TempDir {

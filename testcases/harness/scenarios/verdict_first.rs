@@ -2,12 +2,12 @@
 
 use std::fmt::Write as _;
 
-use engine::report::{Forms, Report};
-use engine::settings::{Detail, Settings};
 use kraftlint::for_tests;
 use kraftlint::output::{Format, Options};
+use kraftlint_checks::report::{Forms, Report};
+use kraftlint_checks::settings::{Detail, Settings};
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use crate::harness::support::{Complaints, Test, case, run, trial};
 

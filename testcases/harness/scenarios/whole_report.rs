@@ -181,7 +181,7 @@ fn explain(c: &mut Complaints) {
 
 /// The first release of the series that is so many after the newest of the catalog.
 fn future(steps: u32) -> (u32, u32) {
-    let (major, minor, _) = engine::kafka::version::VersionSet::all().newest().unwrap().parts();
+    let (major, minor, _) = kraftlint_knowledge::kafka::version::VersionSet::all().newest().unwrap().parts();
     (major, minor + steps)
 }
 

@@ -5,11 +5,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use engine::diagnostic::{Code, Severity};
-use engine::kafka::version::VersionSet;
-use engine::path_base::PathBase;
-use engine::settings::{Choice, Pattern, Settings};
-use reading::source::{DiskFiles, Files as _, MemoryFiles, native};
+use kraftlint_checks::diagnostic::{Code, Severity};
+use kraftlint_checks::path_base::PathBase;
+use kraftlint_checks::settings::{Choice, Pattern, Settings};
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_reading::source::{DiskFiles, Files as _, MemoryFiles, native};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
@@ -126,7 +126,7 @@ fn rule_of(folder: &str) -> Option<Code> {
     if !id.starts_with("KL") || !id[2..].bytes().all(|b| b.is_ascii_digit()) {
         return None;
     }
-    let rule = engine::diagnostic::code::META.iter().find(|m| m.id == id && m.name == name);
+    let rule = kraftlint_checks::diagnostic::code::META.iter().find(|m| m.id == id && m.name == name);
     Some(rule.unwrap_or_else(|| panic!("testcases/**/{folder}: there is no such rule")).code)
 }
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use engine::report::Report;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use super::subject::Subject;
 use super::{Complaints, sample};
@@ -41,7 +41,7 @@ pub(crate) fn changed(subject: &Subject, mut change: impl FnMut(&str, &[u8]) -> 
     for (name, bytes) in subject.files.iter() {
         for (new, bytes) in change(name, bytes) {
             files.insert(&new, bytes);
-            if !reading::source::Files::is_executable(&*subject.files, name) {
+            if !kraftlint_reading::source::Files::is_executable(&*subject.files, name) {
                 files.forbid_execution(&new);
             }
         }

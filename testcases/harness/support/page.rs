@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use reading::source::MemoryFiles;
+use kraftlint_reading::source::MemoryFiles;
 
 use super::case;
 

@@ -4,9 +4,9 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
-use engine::report::Report;
 use kraftlint::for_tests;
 use kraftlint::output::{self, Format, Options};
+use kraftlint_checks::report::Report;
 
 use super::case::Case;
 use super::view::View;

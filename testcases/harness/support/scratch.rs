@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use std::{env, fs};
 
-use reading::source::native;
+use kraftlint_reading::source::native;
 use tempfile::TempDir;
 
 /// Users have such characters in their paths, so every test gets them.

@@ -2,9 +2,9 @@
 
 use std::sync::{Arc, OnceLock};
 
-use engine::report::Report;
-use engine::settings::Settings;
-use reading::source::{Files, MemoryFiles};
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::source::{Files, MemoryFiles};
 
 use super::case::{self, Case};
 use super::page::Page;
@@ -36,7 +36,7 @@ impl Subject {
     }
 
     pub(crate) fn lint_files(&self, files: &dyn Files) -> Report {
-        engine::lint(files, &self.roots, &self.settings).0
+        kraftlint_engine::lint(files, &self.roots, &self.settings).0
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use engine::report::Report;
+use kraftlint_checks::report::Report;
 use serde_json::Value;
 
 use super::Complaints;
@@ -84,7 +84,7 @@ pub(crate) fn position(bytes: &[u8], at: usize) -> (u64, u64) {
 
 /// Every span of the report is inside its file and on character boundaries, and JSON reports the same places.
 pub(crate) fn spans(report: &Report, json: &View, complaints: &mut Complaints) {
-    let mut inside = |what: &str, span: reading::source::Span| {
+    let mut inside = |what: &str, span: kraftlint_reading::source::Span| {
         let file = report.sources.file(span.file);
         let (bytes, range) = (file.bytes(), span.range());
         if range.start > range.end || range.end > bytes.len() || file.name().is_empty() {

@@ -3,8 +3,8 @@
 use crate::base::diagnostic::Code;
 use crate::base::diagnostic::gap::GapKind;
 pub use crate::base::diagnostic::traits::FoundingCheck;
-use model::mention::unmarked;
-use reading::source::Span;
+use kraftlint_model::mention::unmarked;
+use kraftlint_reading::source::Span;
 
 /// The short form of an answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

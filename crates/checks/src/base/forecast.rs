@@ -6,9 +6,9 @@ use crate::base::diagnostic::gap::GapKind;
 use crate::base::diagnostic::{Code, Secrets};
 use crate::base::english::join_names;
 use crate::base::verdict::ClusterVerdict;
-use knowledge::kafka::newer::NewerRelease;
-use model::mention::unmarked;
-use reading::source::{Sources, Span};
+use kraftlint_knowledge::kafka::newer::NewerRelease;
+use kraftlint_model::mention::unmarked;
+use kraftlint_reading::source::{Sources, Span};
 
 /// What should happen when the files of a cluster are deployed. Its texts have mentions.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -2,11 +2,11 @@
 
 use crate::base::diagnostic::{Diagnostic, Fingerprints, order};
 use crate::base::settings::{Folder, Settings, SettingsFile};
-use knowledge::kafka::version::VersionSet;
-use model::{Model, Node, homes};
-use reading::hash::{HashMap, HashSet};
-use reading::sort::Order as _;
-use reading::source::{FileId, Sources, path};
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_model::{Model, Node, homes};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{FileId, Sources, path};
 
 #[doc(hidden)]
 impl Settings {

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use reading::source::path;
+use kraftlint_reading::source::path;
 
 /// The folder that paths are relative to in fingerprints and `[per-path-ignores]`: that of the settings file
 /// or, without one, the top of the git work tree. This makes them independent of where kraftlint is started. By

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::base::diagnostic::grades::Severity;
-use knowledge::kafka::role::Roles;
+use kraftlint_knowledge::kafka::role::Roles;
 use regex::Regex;
 
 /// One rule.

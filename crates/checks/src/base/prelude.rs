@@ -11,25 +11,25 @@ pub(crate) use crate::base::diagnostic::{
 pub(crate) use crate::base::english::{caller_of, count, join_names, join_nodes, size};
 pub(crate) use crate::base::finding::task::{Apply, Task, Tools};
 pub(crate) use crate::base::finding::{Advice, Caution, Damage, Finding, Sink};
-pub(crate) use knowledge::image::reference::Reference;
-pub(crate) use knowledge::image::{Facts, Family};
-pub(crate) use knowledge::kafka::catalog::{self, Scope};
-pub(crate) use knowledge::kafka::listener::Listener;
-pub(crate) use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
-pub(crate) use knowledge::kafka::version::VersionSet;
-pub(crate) use knowledge::kafka::voter::Voter;
-pub(crate) use knowledge::kafka::{address, list};
-pub(crate) use knowledge::script::{Command, Script};
-pub(crate) use model::connections::Connection;
-pub(crate) use model::mention::mention;
-pub(crate) use model::{
+pub(crate) use kraftlint_knowledge::image::reference::Reference;
+pub(crate) use kraftlint_knowledge::image::{Facts, Family};
+pub(crate) use kraftlint_knowledge::kafka::catalog::{self, Scope};
+pub(crate) use kraftlint_knowledge::kafka::listener::Listener;
+pub(crate) use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+pub(crate) use kraftlint_knowledge::kafka::version::VersionSet;
+pub(crate) use kraftlint_knowledge::kafka::voter::Voter;
+pub(crate) use kraftlint_knowledge::kafka::{address, list};
+pub(crate) use kraftlint_knowledge::script::{Command, Script};
+pub(crate) use kraftlint_model::connections::Connection;
+pub(crate) use kraftlint_model::mention::mention;
+pub(crate) use kraftlint_model::{
     AdvertisedListener, Aspect, Client, ClientKind, Cluster, ClusterRef, Connector, Deployment,
     DeploymentRef, Lookup, Model, Neighbour, Node, NodeRef, Process, ProcessRef, Resolved, Stack, Through,
 };
-pub(crate) use reading::by_name;
-pub(crate) use reading::container::{Mount, MountSource, Port, Variable, Words};
-pub(crate) use reading::hash::{HashMap, HashSet};
-pub(crate) use reading::sort::{Groups, Order as _, distinct};
-pub(crate) use reading::source::{FileId, Span, path};
-pub(crate) use reading::text::{HOLE, Holes, Slice, Text};
-pub(crate) use reading::words::{contains_any, ends_with_any, starts_with_any};
+pub(crate) use kraftlint_reading::by_name;
+pub(crate) use kraftlint_reading::container::{Mount, MountSource, Port, Variable, Words};
+pub(crate) use kraftlint_reading::hash::{HashMap, HashSet};
+pub(crate) use kraftlint_reading::sort::{Groups, Order as _, distinct};
+pub(crate) use kraftlint_reading::source::{FileId, Span, path};
+pub(crate) use kraftlint_reading::text::{HOLE, Holes, Slice, Text};
+pub(crate) use kraftlint_reading::words::{contains_any, ends_with_any, starts_with_any};

@@ -5,11 +5,11 @@ use crate::base::diagnostic::deletion::EARLIER;
 use crate::base::diagnostic::{Code, Diagnostic, Severity};
 pub use crate::base::forecast::{Fate, Forecast, Reason};
 pub use crate::base::verdict::{ClusterVerdict, Formation, Forms, Obstacle};
-use knowledge::kafka::version::VersionSet;
-use model::doubts::Doubt;
-use model::file_note::FileNote;
-use model::{ClusterRef, Model, Table};
-use reading::source::{Sources, Span};
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_model::doubts::Doubt;
+use kraftlint_model::file_note::FileNote;
+use kraftlint_model::{ClusterRef, Model, Table};
+use kraftlint_reading::source::{Sources, Span};
 
 /// The result of [`crate::lint`].
 #[derive(Debug, Default)]

@@ -11,13 +11,13 @@ use crate::base::diagnostic::{Baseline, Code, Diagnostic, Severity};
 use crate::base::path_base::PathBase;
 use crate::base::policy::Policy;
 pub use crate::base::survey::{EditedFiles, Outside, Survey, Surveyor};
-use knowledge::image::Family;
-use knowledge::kafka::version::VersionSet;
-pub use model::ClusterGroup;
-use model::caveats::Caveats;
-use reading::compose;
-pub use reading::source::render::{Call, Job, Release, Renderer};
-use reading::source::{Glob, Nearest, StateFolder, Unchanged};
+use kraftlint_knowledge::image::Family;
+use kraftlint_knowledge::kafka::version::VersionSet;
+pub use kraftlint_model::ClusterGroup;
+use kraftlint_model::caveats::Caveats;
+use kraftlint_reading::compose;
+pub use kraftlint_reading::source::render::{Call, Job, Release, Renderer};
+use kraftlint_reading::source::{Glob, Nearest, StateFolder, Unchanged};
 
 /// Everything that changes which findings are made or reported.
 #[derive(Debug, Clone, Default)]
@@ -152,12 +152,12 @@ impl RunState {
 /// What the caller has learnt from another revision before the run.
 #[derive(Debug, Clone, Default)]
 pub struct History {
-    /// The [homes](model::homes) in the earlier revision for which the release in the files counts, and not `kafka-version`.
+    /// The [homes](kraftlint_model::homes) in the earlier revision for which the release in the files counts, and not `kafka-version`.
     pub earlier_releases: BTreeSet<String>,
     /// The same for the later revision.
     pub later_releases: BTreeSet<String>,
     /// What the last commit defines, in a run that does not compare with it.
-    pub committed: Option<Arc<model::Model>>,
+    pub committed: Option<Arc<kraftlint_model::Model>>,
 }
 
 /// What it takes to apply the patterns of a settings file, beside the [`Settings`].

@@ -2,9 +2,9 @@
 
 use std::fmt::Debug;
 
-use model::{ClusterRef, Loaded};
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Sources, Span};
+use kraftlint_model::{ClusterRef, Loaded};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{FileId, Sources, Span};
 
 use crate::base::diagnostic::Code;
 

@@ -67,7 +67,7 @@ use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
 use crate::base::finding::{Sink, refusal};
 use crate::rules::changes::kept_volumes;
-use model::Clusters;
+use kraftlint_model::Clusters;
 
 /// What the assessment has learnt, for the results of the six checks and the verdict.
 pub(super) struct Assessed {

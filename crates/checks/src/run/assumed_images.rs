@@ -8,7 +8,7 @@ use crate::base::outcome::{SERVERS, VOTERS};
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use crate::base::wording::supply;
-use model::Loaded;
+use kraftlint_model::Loaded;
 
 /// The condition for a node that only lacks a known image, but lists its quorum in the variables of one, or in a mounted file.
 pub(super) fn assumed_image(node: &Node) -> Option<&'static str> {

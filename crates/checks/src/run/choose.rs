@@ -17,7 +17,7 @@ use crate::base::finding::{Finding, Sink};
 use crate::base::nested::Owners;
 use crate::base::settings::Settings;
 use crate::base::survey::{EditedFiles, Outside};
-use model::Loaded;
+use kraftlint_model::Loaded;
 
 /// What the settings leave of the findings.
 pub(super) struct Chosen {

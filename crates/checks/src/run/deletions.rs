@@ -4,9 +4,9 @@ use crate::base::context::revision::Revision;
 use crate::base::diagnostic::Diagnostic;
 use crate::base::diagnostic::deletion::EARLIER;
 use crate::base::finding::Finding;
-use model::Model;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{File, FileId, Sources, Span};
+use kraftlint_model::Model;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{File, FileId, Sources, Span};
 
 /// Adds the `earlier` files that such findings point into to the `sources`, so that every format shows them.
 pub(super) fn give_places(found: &mut [Finding], earlier: &Sources, sources: &mut Sources) {

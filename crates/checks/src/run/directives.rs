@@ -12,11 +12,11 @@
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{Code, Diagnostic, Label, Severity};
 use crate::base::settings::Pattern;
-use model::Model;
-use reading::comment_signs;
-use reading::hash::{HashMap, HashSet};
-use reading::sort::Order as _;
-use reading::source::{File, FileId, MARK, Sources, Span};
+use kraftlint_model::Model;
+use kraftlint_reading::comment_signs;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{File, FileId, MARK, Sources, Span};
 
 /// The maximum number of comments between a suppression and its line.
 const MOST_BETWEEN: usize = 50;

@@ -14,8 +14,8 @@ use super::{passed_secrets, stakes};
 use crate::base::diagnostic::Diagnostic;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use model::Loaded;
-use reading::source::Sources;
+use kraftlint_model::Loaded;
+use kraftlint_reading::source::Sources;
 
 /// The model that the report is not about, with its assessed findings.
 pub(super) struct OtherRun {

@@ -27,8 +27,8 @@ use crate::base::survey::Survey;
 use crate::rules::changes;
 use crate::rules::keys::mixed_versions;
 use crate::rules::platform::kubernetes::changes::leave_to_strimzi;
-use model::mention::marking;
-use model::{ClusterRef, Loaded, Model, Table};
+use kraftlint_model::mention::marking;
+use kraftlint_model::{ClusterRef, Loaded, Model, Table};
 
 /// Runs every rule on what was loaded. The fixes are as the rules propose them: only `lint` has the files to try them on.
 pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {

@@ -9,7 +9,7 @@ use crate::base::context::revision::Revision;
 use crate::base::diagnostic::Label;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use model::Loaded;
+use kraftlint_model::Loaded;
 
 /// A fault, whatever its words are.
 type Fault = (Code, Span);

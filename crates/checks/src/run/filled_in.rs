@@ -1,8 +1,8 @@
 //! Drops findings about placeholders that an installer replaces with `sed` before anything reads the file.
 
 use crate::base::prelude::*;
-use knowledge::kafka::placeholder;
-use reading::source::Sources;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_reading::source::Sources;
 
 pub(crate) fn silence(found: &mut Sink, model: &Model, sources: &Sources) {
     if found.is_empty() {

@@ -5,7 +5,7 @@ use super::search;
 use super::table::CHECKS;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use model::{Clusters, Loaded};
+use kraftlint_model::{Clusters, Loaded};
 
 /// Marks the findings that do not depend on that guess.
 pub(super) fn mark_faults_of_parts(found: &mut Sink, loaded: &mut Loaded, settings: &Settings) {
@@ -38,7 +38,7 @@ fn lost_errors(apart: Sink, joined: &[Finding], loaded: &Loaded) -> Sink {
     let known = HashSet::from_iter(
         joined.iter().flat_map(|one| one.labels().map(|(label, _)| (one.code, label.span))),
     );
-    let cluster_of = model::cluster_of(&loaded.clusters, &loaded.model);
+    let cluster_of = kraftlint_model::cluster_of(&loaded.clusters, &loaded.model);
 
     let mut lost = Sink::new();
     for mut finding in apart

@@ -7,8 +7,8 @@ use crate::base::diagnostic::Diagnostic;
 use crate::base::diagnostic::deletion::real_name;
 use crate::base::path_base::PathBase;
 use crate::base::settings::{Folder, Ignore};
-use model::stage::BASE_ALONE;
-use reading::source::path;
+use kraftlint_model::stage::BASE_ALONE;
+use kraftlint_reading::source::path;
 
 /// Do the settings, or those that they extend, ignore this finding for one of its files or nodes?
 pub(super) fn by_settings(finding: &Diagnostic, cx: &Context<'_>, folder: Option<&Folder>) -> bool {

@@ -2,8 +2,8 @@
 
 use crate::base::diagnostic::{mask, trace};
 use crate::base::prelude::*;
-use reading::compose::Project;
-use reading::source::Sources;
+use kraftlint_reading::compose::Project;
+use kraftlint_reading::source::Sources;
 
 /// Marks the places from which all secret settings and variables get their values.
 pub fn hide_passed_secrets(model: &Model, sources: &mut Sources) {

@@ -16,10 +16,10 @@ use crate::run::consequences;
 use crate::run::founding::judgements::Judgements;
 use crate::run::verdict::wiring::Wiring;
 use crate::run::weigh::catching_up;
-use model::change::{Side, compare};
-use model::mention::marking;
-use model::{Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Loaded, Node};
-use reading::parallel;
+use kraftlint_model::change::{Side, compare};
+use kraftlint_model::mention::marking;
+use kraftlint_model::{Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Loaded, Node};
+use kraftlint_reading::parallel;
 
 /// Runs the checks of states. An earlier revision gets none of their findings, so these are never old.
 pub(crate) fn search_states(

@@ -6,7 +6,7 @@ use super::directives::{Suppression, Suppressions};
 use crate::base::diagnostic::code::Code;
 use crate::base::prelude::*;
 use crate::base::settings::SettingsFile;
-use reading::source::{File, Sources};
+use kraftlint_reading::source::{File, Sources};
 
 /// Longer names are shortened in messages.
 const LONGEST_SHOWN: usize = 60;
@@ -46,7 +46,8 @@ pub(crate) fn check(suppressions: &Suppressions, cx: &Context<'_>, out: &mut Sin
             suppression.rules.get(i).is_some_and(|n| {
                 let codes = n.rules.codes();
                 // Some gaps are only reported with `--strict`. In a script, it may record the review of an edit.
-                let may_be_review = reading::by_name::has_commands(sources.name(suppression.comment.file));
+                let may_be_review =
+                    kraftlint_reading::by_name::has_commands(sources.name(suppression.comment.file));
                 if codes == [Code::KL903] && (!settings.strict || may_be_review) {
                     return false;
                 }

@@ -1,7 +1,7 @@
 //! A placeholder in `.env` asks each user for a value. What it breaks until then is one finding, at the placeholder.
 
 use crate::base::prelude::*;
-use knowledge::kafka::placeholder;
+use kraftlint_knowledge::kafka::placeholder;
 
 const FILL_IN: &str = "Replace this placeholder with your own value before you start the cluster.";
 const WHY_HINT: &str = "This is only a hint because each user is expected to fill it in; with `--deployment prod`, it is an error.";

@@ -4,9 +4,9 @@ use crate::base::context::revision::Revision;
 use crate::base::outcome::Missing;
 use crate::base::platform::files::is_needed_by;
 use crate::base::prelude::*;
-use model::Clusters;
-use model::change::{self, ClusterChange, Side};
-use reading::source::Sources;
+use kraftlint_model::Clusters;
+use kraftlint_model::change::{self, ClusterChange, Side};
+use kraftlint_reading::source::Sources;
 
 /// These say that a node is not there.
 const ABSENT: [Code; 3] = [Code::KL118, Code::KL140, Code::KL801];

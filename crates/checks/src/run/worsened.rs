@@ -8,8 +8,8 @@ use crate::base::context::health::{Problem, Subject};
 use crate::base::context::revision::Revision;
 use crate::base::prelude::*;
 use crate::base::report::{self, ClusterVerdict, Formation};
-use model::change::pair;
-use model::{Table, cluster_of};
+use kraftlint_model::change::pair;
+use kraftlint_model::{Table, cluster_of};
 
 /// The errors and warnings about the files, for the comparison with a later revision.
 pub(super) fn problems(found: &[Finding], cx: &Context<'_>) -> Vec<Problem> {

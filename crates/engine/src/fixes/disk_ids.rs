@@ -1,12 +1,12 @@
 //! The fix for an id follows the other nodes. An earlier revision knows better: it says what is on the disks.
 
 use super::{ReportInput, plan_for};
-use crate::cluster;
-use checks::diagnostic::Diagnostic;
-use checks::report::Report;
-use checks::rules::{self, Health};
-use reading::hash::HashSet;
-use reading::source::Overlay;
+use crate::loading;
+use kraftlint_checks::Health;
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::Overlay;
 
 /// The keys of each id. They are tried apart, so that a wrong fix for one does not cost that for the other.
 const IDS: [&[&str]; 2] = [&["cluster.id"], &["node.id", "broker.id"]];
@@ -22,8 +22,8 @@ pub(super) fn withdraw(report: &mut Report, health: &Health, run: &ReportInput<'
         }
 
         let files = Overlay::new(run.files, plan.texts(&report.sources));
-        let loaded = cluster::load_since(Some(before.side()), &files, run.roots, run.settings);
-        let fixed = rules::examine_since(Some(before), loaded, run.settings);
+        let loaded = loading::load_since(Some(before.side()), &files, run.roots, run.settings);
+        let fixed = kraftlint_checks::examine_since(Some(before), loaded, run.settings);
         let harmed: HashSet<&str> = fixed.health.lost_ids(health).collect();
 
         for finding in report.diagnostics.iter_mut().filter(|d| is_about_id(d)) {

@@ -2,12 +2,12 @@
 
 use std::fmt;
 
-use checks::diagnostic::{Code, Severity};
-use checks::rules::Health;
-use knowledge::kafka::cluster_id::{self, IdSource, IdValue};
-use knowledge::kafka::setting::Origin;
-use model::{Model, Node};
-use reading::hash::{HashMap, HashSet};
+use kraftlint_checks::Health;
+use kraftlint_checks::diagnostic::{Code, Severity};
+use kraftlint_knowledge::kafka::cluster_id::{self, IdSource, IdValue};
+use kraftlint_knowledge::kafka::setting::Origin;
+use kraftlint_model::{Model, Node};
+use kraftlint_reading::hash::{HashMap, HashSet};
 
 /// How fixes make things worse. It is displayed as a phrase that follows "it would".
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -6,11 +6,11 @@ mod plan;
 mod references;
 mod safety;
 
-use checks::report::Report;
-use checks::rules::{Health, Revision};
-use checks::settings::Settings;
-use model::Model;
-use reading::source::Files;
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::Settings;
+use kraftlint_checks::{Health, Revision};
+use kraftlint_model::Model;
+use kraftlint_reading::source::Files;
 
 pub use harm::{Harm, harm};
 pub use plan::{Plan, apply, plan, plan_for, with_line_ends_of};

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use checks::diagnostic::{Diagnostic, Edit, Fix, Safety};
-use checks::report::Report;
-use reading::hash::HashMap;
-use reading::sort::Order as _;
-use reading::source::{File, FileId, Sources};
+use kraftlint_checks::diagnostic::{Diagnostic, Edit, Fix, Safety};
+use kraftlint_checks::report::Report;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{File, FileId, Sources};
 
 /// The fixes to apply.
 #[derive(Debug, Default, PartialEq, Eq)]

@@ -2,10 +2,10 @@
 
 use std::cell::OnceCell;
 
-use checks::report::Report;
-use model::Model;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Sources, path};
+use kraftlint_checks::report::Report;
+use kraftlint_model::Model;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{FileId, Sources, path};
 
 /// Withdraws each fix that replaces a name which is used in the files of its nodes, or in a script beside them.
 pub(super) fn withdraw(report: &mut Report, model: &Model) {

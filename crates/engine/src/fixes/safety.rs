@@ -4,16 +4,16 @@
 //! what becomes of the data may never change.
 
 use super::{ReportInput, plan};
-use crate::cluster;
-use checks::diagnostic::{Edit, Safety};
-use checks::report::Report;
-use checks::rules::{self, Health};
-use checks::settings::{Detail, Settings};
-use knowledge::kafka::data_keys;
-use model::Model;
-use model::effective::{self, Entry, Program};
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Filtered, Overlay, Sources, Span, path};
+use crate::loading;
+use kraftlint_checks::Health;
+use kraftlint_checks::diagnostic::{Edit, Safety};
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::{Detail, Settings};
+use kraftlint_knowledge::kafka::data_keys;
+use kraftlint_model::Model;
+use kraftlint_model::effective::{self, Entry, Program};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{FileId, Filtered, Overlay, Sources, Span, path};
 
 /// Which fixes lose their status if a trial fails. All are tried together, and the rest again, so there are at most three trials.
 #[derive(Clone, Copy)]
@@ -72,8 +72,8 @@ fn trial(
         needed.into_iter().flat_map(|file| path::folders_above(sources.name(*file))).collect();
     let nearby = Filtered::new(run.files, |name| folders.contains(path::parent(name)));
     let settings = Settings { detail: Detail::Names, renderer: None, ..run.settings.clone() };
-    let loaded = cluster::load(&Overlay::new(&nearby, plan.texts(sources)), run.roots, &settings);
-    let (new_report, new_model, new_health) = rules::examine(loaded, &settings);
+    let loaded = loading::load(&Overlay::new(&nearby, plan.texts(sources)), run.roots, &settings);
+    let (new_report, new_model, new_health) = kraftlint_checks::examine(loaded, &settings);
     let after = effective::programs(&new_model, &new_report.sources);
     let mut changed = Changed::default();
     for (old, new) in effective::pairs(&before, &after).filter(|(old, _)| is_edited(old)) {

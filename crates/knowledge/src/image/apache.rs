@@ -13,8 +13,8 @@ use super::storage::{Data, DataKind, Formatting, LogDirs};
 use super::tools::ToolPaths;
 use super::variable::{FOR_SCRIPTS, dotted, escaped};
 use crate::kafka::version::VersionSet;
-use reading::by_name;
-use reading::text::Text;
+use kraftlint_reading::by_name;
+use kraftlint_reading::text::Text;
 
 pub(super) const KAFKA: Facts = Facts {
     family: Family::Apache,
@@ -335,7 +335,7 @@ pub(super) fn everywhere(advertised: &Text) -> Text {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use reading::source::{FileId, Span};
+    use kraftlint_reading::source::{FileId, Span};
 
     #[test]
     fn every_host_becomes_everywhere() {

@@ -17,10 +17,10 @@ use crate::kafka::jaas::Entry;
 use crate::kafka::version::VersionSet;
 use crate::script::Shell;
 use crate::secret::is_secret_key;
-use reading::by_name;
-use reading::gap::GapCause;
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::by_name;
+use kraftlint_reading::gap::GapCause;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 pub(super) const KAFKA: Facts = Facts {
     family: Family::Bitnami,
@@ -382,7 +382,7 @@ fn stores<'t>(
     let certificate = |name: &str| Text::decoded(format!("/opt/bitnami/kafka/config/certs/{name}"), anchor);
     set("ssl.keystore.location", certificate("kafka.keystore.jks"));
     let trust = or("TLS_TRUSTSTORE_FILE", "kafka.truststore.jks");
-    set("ssl.truststore.location", certificate(reading::source::path::file_name(trust.as_str())));
+    set("ssl.truststore.location", certificate(kraftlint_reading::source::path::file_name(trust.as_str())));
     if let Some(password) = password {
         set("ssl.keystore.password", password.clone());
         set("ssl.truststore.password", password);

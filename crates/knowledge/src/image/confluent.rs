@@ -14,8 +14,8 @@ use super::storage::{Data, DataKind, Formatting};
 use super::tools::ToolPaths;
 use super::variable::{FOR_SCRIPTS, dotted, escaped};
 use crate::kafka::version::{Named, VersionSet};
-use reading::by_name;
-use reading::text::Text;
+use kraftlint_reading::by_name;
+use kraftlint_reading::text::Text;
 
 pub(super) const KAFKA: Facts = Facts {
     family: Family::Confluent,

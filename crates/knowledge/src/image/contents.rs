@@ -6,7 +6,7 @@
 use super::demand::FIRST;
 use super::reference::Reference;
 use crate::kafka::version::{Parts, VersionSet};
-use reading::source::path::is_below;
+use kraftlint_reading::source::path::is_below;
 
 /// The inside of an image.
 #[derive(Debug)]

@@ -16,8 +16,8 @@ use super::variable::plain;
 use super::wurstmeister::property;
 use crate::kafka::version::{Named, VersionSet};
 use crate::version_number;
-use reading::gap::GapCause;
-use reading::text::Text;
+use kraftlint_reading::gap::GapCause;
+use kraftlint_reading::text::Text;
 
 pub(super) const KAFKA: Facts = Facts {
     family: Family::Debezium,

@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use crate::kafka::setting::Origin;
-use reading::container::Variable;
-use reading::text::Text;
+use kraftlint_reading::container::Variable;
+use kraftlint_reading::text::Text;
 
 /// The variables of a container, in order.
 #[derive(Debug, Clone, Default)]

@@ -3,7 +3,7 @@
 use super::reference::{Reference, has_repository};
 use super::{Facts, Family, IMAGES, of_family};
 use crate::kafka::version::{Named, VersionSet};
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 
 /// What an image reference shows.
 #[derive(Debug, Clone, Copy)]
@@ -115,7 +115,7 @@ fn is_tool(name: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use reading::source::{FileId, Span};
+    use kraftlint_reading::source::{FileId, Span};
 
     fn image(s: &str) -> (Family, String) {
         let aliases = [("corp/broker".to_owned(), Family::Bitnami)];

@@ -4,8 +4,8 @@ use super::IMAGES;
 use crate::kafka::newer::NewerRelease;
 use crate::kafka::version::{Named, VersionSet};
 use crate::version_number;
-use reading::source::path;
-use reading::text::{HOLE, Holes as _};
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::{HOLE, Holes as _};
 
 /// The parts of `host/space/name:tag@digest`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -2,12 +2,12 @@
 
 use super::{Facts, Family, IMAGES, variable};
 use crate::script::{self, Command, Script};
-use reading::by_name;
-use reading::container::Mount;
-use reading::hash::HashSet;
-use reading::source::path;
-use reading::text::{Holes as _, Text};
-use reading::words::contains_any;
+use kraftlint_reading::by_name;
+use kraftlint_reading::container::Mount;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::{Holes as _, Text};
+use kraftlint_reading::words::contains_any;
 
 /// Does a word of a command mention the entrypoint of an image?
 pub fn mentions_entrypoint(word: &str) -> bool {

@@ -5,11 +5,11 @@ use crate::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use crate::kafka::placeholder;
 use crate::kafka::setting::{KafkaSettings, Origin, Setting};
 use crate::kafka::version::VersionSet;
-use reading::container::Variable;
-use reading::gap::{Gap, GapCause};
-use reading::properties;
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::container::Variable;
+use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_reading::properties;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// A container that runs the entrypoint of its image.
 #[derive(Debug)]

@@ -8,7 +8,7 @@ use std::borrow::Cow;
 use std::net::Ipv4Addr;
 
 use crate::kafka::version::VersionSet;
-use reading::text::{HOLE, Slice};
+use kraftlint_reading::text::{HOLE, Slice};
 
 /// Releases whose host pattern skips a prefix that it does not understand: up to 3.7, and 3.9.1 and later
 /// patches of 3.9.

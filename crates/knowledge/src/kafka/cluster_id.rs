@@ -6,8 +6,8 @@
 use super::base64::{URL_SAFE, decode};
 use super::version::VersionSet;
 use base64::Engine as _;
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// The variables in which people give the id to an image that only reads `CLUSTER_ID`.
 pub const OTHER_VARIABLES: [&str; 3] = ["KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID", "KAFKA_CFG_CLUSTER_ID"];

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use reading::sort::Order as _;
+use kraftlint_reading::sort::Order as _;
 
 /// Each sign, the one that it stands for, and its name.
 const SIGNS: [(&str, &str, &str); 7] = [
@@ -57,7 +57,7 @@ pub fn signs(key: &str, value: &str) -> Vec<Sign> {
     }
     found.order_by_key(|sign| sign.at.start);
 
-    let is_plain = |c: char| c.is_ascii() || c == reading::text::HOLE;
+    let is_plain = |c: char| c.is_ascii() || c == kraftlint_reading::text::HOLE;
     if replace(value, &found).chars().all(is_plain) { found } else { Vec::new() }
 }
 

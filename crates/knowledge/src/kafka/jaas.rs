@@ -105,7 +105,7 @@ pub struct Section {
 
 /// May an unknown part, or one that another program fills in, change what the text means? Inside quotes it is only a value.
 pub fn is_open(text: &str) -> bool {
-    const SIGNS: [char; 4] = [reading::text::HOLE, '$', '<', '%'];
+    const SIGNS: [char; 4] = [kraftlint_reading::text::HOLE, '$', '<', '%'];
     let is_plain = !text.contains(['\\', '\'']) && text.matches('"').count().is_multiple_of(2);
     text.contains("{{")
         || text.split('"').step_by(if is_plain { 2 } else { 1 }).any(|part| part.contains(SIGNS))

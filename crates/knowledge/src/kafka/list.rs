@@ -3,7 +3,7 @@
 //! `ConfigDef.parseType` trims the value and splits it at `\s*,\s*`, keeping empty elements. Which keys then
 //! drop or reject empty elements depends on the key and the release, so there is a function for each.
 
-use reading::text::Slice;
+use kraftlint_reading::text::Slice;
 
 /// The elements of a list value, trimmed, including empty ones. An empty value has no elements.
 pub fn elements(value: Slice<'_>) -> impl Iterator<Item = Slice<'_>> {

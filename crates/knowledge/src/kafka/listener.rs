@@ -7,7 +7,7 @@ use std::borrow::Cow;
 
 use super::address::is_host_char;
 use super::list;
-use reading::text::{Extent, HOLE, Holes as _, Slice, Slices, Text};
+use kraftlint_reading::text::{Extent, HOLE, Holes as _, Slice, Slices, Text};
 
 /// One entry that Kafka can parse.
 #[derive(Debug, Clone, Copy)]
@@ -283,8 +283,8 @@ impl<'t> ProtocolMap<'t> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use reading::source::{FileId, Span};
-    use reading::text::{Encoding, Text};
+    use kraftlint_reading::source::{FileId, Span};
+    use kraftlint_reading::text::{Encoding, Text};
 
     fn text(s: &str) -> Text {
         Text::literal(s, Span { file: FileId(0), start: 0, end: s.len() as u32 }, Encoding::default())

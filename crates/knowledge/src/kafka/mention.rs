@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use super::newer::NewerRelease;
 use super::version::Named;
-use reading::sort::Order as _;
+use kraftlint_reading::sort::Order as _;
 
 /// A release named in a text.
 #[derive(Debug, Clone, PartialEq, Eq)]

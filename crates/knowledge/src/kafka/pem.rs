@@ -5,8 +5,8 @@
 
 use super::base64;
 use crate::certificate::Names;
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 use std::net::IpAddr;
 
 /// Whether Kafka accepts a PEM text.

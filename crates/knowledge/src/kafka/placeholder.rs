@@ -4,8 +4,8 @@
 use std::ops::Range;
 
 use super::provider;
-use reading::jinja;
-use reading::text::Text;
+use kraftlint_reading::jinja;
+use kraftlint_reading::text::Text;
 
 /// Does `text` have a placeholder, or an empty name or password to fill in?
 pub fn is_in(text: &str) -> bool {

@@ -2,7 +2,7 @@
 //!
 //! Sources: `StandardAuthorizer`, `SslPrincipalMapper`. The test has the answers of that class in 4.3.1.
 
-use reading::text::{Slice, Text};
+use kraftlint_reading::text::{Slice, Text};
 use regex::Regex;
 
 /// The entries of `super.users`: `User:admin`.

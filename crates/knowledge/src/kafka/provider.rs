@@ -2,7 +2,7 @@
 //! (`AbstractConfig.resolveConfigVariables`, `ConfigTransformer`).
 
 use super::setting::{KafkaSettings, Setting};
-use reading::text::{Holes as _, Slice, Text};
+use kraftlint_reading::text::{Holes as _, Slice, Text};
 use std::ops::Range;
 
 /// Can Kafka itself replace `${name:…}` if it is configured to? These are common names for its configuration

@@ -1,7 +1,7 @@
 //! `process.roles`.
 
 use super::list;
-use reading::text::Slice;
+use kraftlint_reading::text::Slice;
 
 /// What a node does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]

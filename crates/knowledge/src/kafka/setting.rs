@@ -1,8 +1,8 @@
 //! The settings of a server or client, and where each of them came from.
 
-use reading::hash::HashMap;
-use reading::source::Span;
-use reading::text::{Slice, Text};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{Slice, Text};
 
 /// Where a setting came from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -203,7 +203,7 @@ impl KafkaSettings {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use reading::source::FileId;
+    use kraftlint_reading::source::FileId;
 
     #[test]
     fn finds_each_of_many_keys_that_share_a_slot() {

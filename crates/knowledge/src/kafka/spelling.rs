@@ -4,8 +4,8 @@ use std::str::FromStr;
 
 use super::catalog::{self, Scope, Type};
 use super::data_keys::{Stake, stake};
-use reading::sort::Order as _;
-use reading::source::path;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::path;
 
 /// The lists in which the order does not count.
 const UNORDERED_LISTS: [&str; 8] = [

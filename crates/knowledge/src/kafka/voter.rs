@@ -4,7 +4,7 @@
 
 use super::address::{self, HostPort};
 use super::list;
-use reading::text::{Extent, Slice, Text};
+use kraftlint_reading::text::{Extent, Slice, Text};
 
 /// One entry of the voter list that every release can parse (possibly by skipping part of the host).
 #[derive(Debug, Clone, Copy)]
@@ -188,8 +188,8 @@ pub fn bootstrap_servers(value: Slice<'_>) -> Vec<Server<'_>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use reading::source::{FileId, Span};
-    use reading::text::{Encoding, Text};
+    use kraftlint_reading::source::{FileId, Span};
+    use kraftlint_reading::text::{Encoding, Text};
 
     fn text(s: &str) -> Text {
         Text::literal(s, Span { file: FileId(0), start: 0, end: s.len() as u32 }, Encoding::default())

@@ -1,8 +1,8 @@
 //! Client libraries that applications use, by the files that name them.
 
 use super::Scheme;
-use reading::by_name;
-use reading::words::starts_with_any;
+use kraftlint_reading::by_name;
+use kraftlint_reading::words::starts_with_any;
 
 /// A library.
 #[derive(Debug, PartialEq, Eq)]
@@ -308,7 +308,7 @@ mod tests {
     #[test]
     fn finds_libraries() {
         let all = |file: &str, text: &str| -> String {
-            let text = &reading::comments::blank(file, text);
+            let text = &kraftlint_reading::comments::blank(file, text);
             let found = find(file, text).map(|(l, at, exact)| format!("{} {} {exact}", l.name, &text[at]));
             found.collect::<Vec<_>>().join(", ")
         };

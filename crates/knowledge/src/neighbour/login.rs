@@ -331,8 +331,8 @@ mod tests {
     use super::super::{kafka_exporter, kafka_ui, redpanda_console};
     use super::*;
     use crate::kafka::setting::Origin;
-    use reading::source::{FileId, Span};
-    use reading::text::Text;
+    use kraftlint_reading::source::{FileId, Span};
+    use kraftlint_reading::text::Text;
 
     /// The protocol, mechanism and user of the first connection, with `?` for what is unknown.
     fn uses(login: &Login, base: &str, pairs: &[(&str, &str)]) -> String {

@@ -45,9 +45,9 @@ mod vector;
 
 use crate::image::reference::Reference;
 use clients::Clients;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::path;
 use login::Login;
-use reading::hash::{HashMap, HashSet};
-use reading::source::path;
 use release::Releases;
 use std::sync::LazyLock;
 

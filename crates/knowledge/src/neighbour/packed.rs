@@ -2,8 +2,8 @@
 
 use crate::kafka::pem;
 use crate::kafka::setting::{Origin, Setting};
-use reading::properties;
-use reading::text::Text;
+use kraftlint_reading::properties;
+use kraftlint_reading::text::Text;
 
 /// The settings in the property file that is the value of `packed`. Their keys begin with its key.
 pub fn settings(packed: &Setting, is_base64: bool) -> Vec<Setting> {

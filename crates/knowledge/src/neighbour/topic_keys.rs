@@ -1,6 +1,6 @@
 //! The keys and variables in which programs name the topics that they write to.
 
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 
 /// Parts of keys for topics that a program reads, or keeps for itself.
 const NOT_FOR_RECORDS: &[&str] = &[

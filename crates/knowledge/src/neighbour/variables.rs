@@ -2,7 +2,7 @@
 //! [`crate::image::variable`].
 
 use super::{kafdrop, karapace};
-use reading::words::{contains_any, ends_with_any};
+use kraftlint_reading::words::{contains_any, ends_with_any};
 
 /// How the variable of Spring Cloud Stream ends.
 const OF_BINDER: &str = "KAFKA_BINDER_BROKERS";

@@ -4,8 +4,8 @@
 //! combined, and a value may follow `=`, directly or as the next word.
 
 use super::Word;
-use reading::source::Span;
-use reading::text::{HOLE, Holes as _, Slice, Text};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{HOLE, Holes as _, Slice, Text};
 
 /// An option.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -3,9 +3,9 @@
 use super::kafka_tools::behind_any;
 use super::{Command, Script, Word};
 
-use reading::hash::HashMap;
-use reading::source::{Span, path};
-use reading::text::{Slice, Text};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{Span, path};
+use kraftlint_reading::text::{Slice, Text};
 
 /// A tool that is given the address of a broker.
 #[derive(Debug, Clone)]

@@ -3,7 +3,7 @@
 use super::Command;
 use super::run_options::{DockerRun, run_options};
 use super::wrapper::{bare, program};
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 
 /// The first word of a container's command, if it is an option of `docker run` that stands behind the image.
 pub fn late_option(command: &[Text]) -> Option<&Text> {

@@ -2,7 +2,7 @@
 
 use super::kafka_tools::behind;
 use super::{Command, Script};
-use reading::text::{Slice, Text};
+use kraftlint_reading::text::{Slice, Text};
 
 /// A setting that a command adds or deletes.
 #[derive(Debug, Clone)]

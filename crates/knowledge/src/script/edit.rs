@@ -4,9 +4,9 @@ use super::effect::{Effect, effects};
 use super::sed::{self, Sed};
 use super::wrapper::program;
 use super::{Command, Disk, Input, Script, before_pipe, programs, starts_server};
-use reading::source::{Span, path};
-use reading::text::{HOLE, Text};
-use reading::words::ends_with_any;
+use kraftlint_reading::source::{Span, path};
+use kraftlint_reading::text::{HOLE, Text};
+use kraftlint_reading::words::ends_with_any;
 
 /// A file that a command writes or changes.
 #[derive(Debug, Clone)]

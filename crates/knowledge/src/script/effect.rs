@@ -4,10 +4,10 @@ use super::paths::{copy_of, holds_settings, is_backup, is_pattern};
 use super::sed::Sed;
 use super::wrapper::{is_name, program};
 use super::{Command, Output, programs, starts_server};
-use reading::by_name;
-use reading::source::path;
-use reading::text::{HOLE, Text};
-use reading::words::{ends_with_any, starts_with_any};
+use kraftlint_reading::by_name;
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::{HOLE, Text};
+use kraftlint_reading::words::{ends_with_any, starts_with_any};
 
 pub(super) enum Effect<'c> {
     /// What the command prints goes to a file: `>`, `>>`, `tee`.

@@ -1,9 +1,9 @@
 //! The variables that a program gets from its shell.
 
 use super::wrapper::is_name;
-use reading::hash::HashMap;
-use reading::text::Text;
-use reading::words::ends_with_any;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::text::Text;
+use kraftlint_reading::words::ends_with_any;
 
 #[derive(Debug, Clone)]
 pub(super) struct Environment {

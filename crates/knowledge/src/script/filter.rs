@@ -5,7 +5,7 @@ use super::pattern::Class;
 use super::sed::{self, Sed};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 
 /// Enough for a few commands of `sed` on a name.
 const WORK_OF_SED: usize = 10_000;

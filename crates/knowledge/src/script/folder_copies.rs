@@ -3,8 +3,8 @@
 use super::Command;
 use super::effect::{options, packs};
 use super::paths::{fits, has_extension, is_pattern};
-use reading::source::{Span, path};
-use reading::text::HOLE;
+use kraftlint_reading::source::{Span, path};
+use kraftlint_reading::text::HOLE;
 
 /// The entries of one folder, copied into another.
 #[derive(Debug, Clone)]

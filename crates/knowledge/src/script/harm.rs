@@ -2,8 +2,8 @@
 
 use super::pattern::Pattern;
 use super::{Command, kafka_tools, programs};
-use reading::text::{Holes as _, Text};
-use reading::words::is_listed;
+use kraftlint_reading::text::{Holes as _, Text};
+use kraftlint_reading::words::is_listed;
 
 /// These only read, wait or steer the shell.
 const READING: &str = "\

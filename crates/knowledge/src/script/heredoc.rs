@@ -1,9 +1,9 @@
 //! Here-documents: texts that a script writes to a file (`cat > server.properties <<EOF`).
 
 use super::{parse, text_of};
-use reading::hash::HashMap;
-use reading::source::FileId;
-use reading::text::{Slice, Text, Use};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::FileId;
+use kraftlint_reading::text::{Slice, Text, Use};
 
 /// A text that a script writes.
 #[derive(Debug)]
@@ -163,7 +163,7 @@ fn expansion(rest: &str) -> (usize, Expansion<'_>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use reading::text::HOLE;
+    use kraftlint_reading::text::HOLE;
 
     #[test]
     fn reads_here_documents() {

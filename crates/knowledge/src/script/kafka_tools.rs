@@ -2,8 +2,8 @@
 
 use super::wrapper::program;
 use super::{Command, Word};
-use reading::source::Span;
-use reading::text::{HOLE, Slice, Text};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{HOLE, Slice, Text};
 
 /// The cluster id that `kafka-storage format` is called with.
 #[derive(Debug, Clone)]

@@ -3,9 +3,9 @@
 use super::wrapper::program;
 use super::{Command, Script};
 use crate::certificate::Names;
-use reading::hash::HashMap;
-use reading::source::Span;
-use reading::text::{Slice, Text};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{Slice, Text};
 
 /// A certificate, and the key store that gets it.
 #[derive(Debug, Clone)]

@@ -1,7 +1,7 @@
 //! What `grep`, `cut` and the like leave of each line that `env` prints. The results keep their places.
 
 use super::sed::{self, Sed, Steps};
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 use regex::Regex;
 
 /// Enough for a few commands of `sed` on one line.

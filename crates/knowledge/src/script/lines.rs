@@ -2,8 +2,8 @@
 
 use super::sed::Sed;
 use super::wrapper::program;
-use reading::gap::{Gap, GapCause};
-use reading::text::Text;
+use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_reading::text::Text;
 use std::collections::BTreeSet;
 
 /// How many bytes are handled before all files count as unknown.

@@ -77,12 +77,12 @@ pub use writes::Created;
 use std::ops::Range;
 use std::sync::Arc;
 
-use reading::budget::{Limit, beyond};
-use reading::gap::Gap;
-use reading::hash::{HashMap, HashSet};
-use reading::sort::Order as _;
-use reading::source::{FileId, Sources, Span, is_makefile, path};
-use reading::text::{Base, Encoding, Slice, Text};
+use kraftlint_reading::budget::{Limit, beyond};
+use kraftlint_reading::gap::Gap;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{FileId, Sources, Span, is_makefile, path};
+use kraftlint_reading::text::{Base, Encoding, Slice, Text};
 
 /// A word of a command, with quotes and variables resolved.
 #[derive(Debug, Clone)]
@@ -469,7 +469,7 @@ pub fn comment_lines(file: FileId, source: &str) -> Vec<Span> {
 
 /// The `source` of a script after its byte order mark, with its place.
 pub fn text_of(file: FileId, source: &str) -> Text {
-    let body = reading::source::without_mark(source);
+    let body = kraftlint_reading::source::without_mark(source);
     Text::literal(body, Span::new(file, source.len() - body.len()..source.len()), SHELL)
 }
 

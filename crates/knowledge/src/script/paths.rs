@@ -1,8 +1,8 @@
 //! Compares the paths in a script. Where it begins, and what `$KAFKA_HOME` is, may be unknown.
 
-use reading::by_name;
-use reading::source::path;
-use reading::text::{HOLE, Text};
+use kraftlint_reading::by_name;
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::{HOLE, Text};
 
 /// The signs at both ends of a part that stands for any text.
 const OPEN: [char; 7] = [HOLE, '*', '?', '[', ']', '{', '}'];

@@ -3,9 +3,9 @@
 use super::edit::{Edit, Reach};
 use super::lines::{WORK, changed, changed_by, is_setting, key_of};
 use super::paths::{fits, is_vague, may_be_same};
-use reading::hash::HashSet;
-use reading::source::Span;
-use reading::text::{Holes as _, Text};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{Holes as _, Text};
 use std::collections::BTreeSet;
 
 /// With more copies than this, all of a file is unknown.

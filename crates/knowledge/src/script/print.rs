@@ -1,7 +1,7 @@
 //! What `echo` and `printf` print. `None` if that is unknown.
 
-use reading::source::Span;
-use reading::text::{Slice, Text};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{Slice, Text};
 
 pub(super) fn echo(mut words: &[&Text], place: Span) -> Option<Text> {
     let (mut has_escapes, mut ends_line) = (false, true);

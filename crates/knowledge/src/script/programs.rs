@@ -2,9 +2,9 @@
 
 use super::Command;
 use super::wrapper::{called_script, program};
-use reading::by_name;
-use reading::hash::HashSet;
-use reading::source::Span;
+use kraftlint_reading::by_name;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::Span;
 use std::sync::LazyLock;
 
 type Names = LazyLock<HashSet<&'static str>>;

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use super::{Script, harm, parse_script};
-use reading::container::Words;
-use reading::sort::Order as _;
-use reading::source::Span;
-use reading::text::Text;
-use reading::words::contains_any;
+use kraftlint_reading::container::Words;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
+use kraftlint_reading::words::contains_any;
 
 /// Without all of them.
 pub fn without_prose(text: &Text) -> Text {
@@ -79,7 +79,7 @@ fn first_messages(script: &Script, text: &str) -> Vec<Range<usize>> {
 
 #[cfg(test)]
 mod tests {
-    use reading::source::FileId;
+    use kraftlint_reading::source::FileId;
 
     #[test]
     fn keeps_what_decides() {

@@ -3,9 +3,9 @@
 //! Source: podman-systemd.unit(5).
 
 use super::unit;
-use reading::hash::HashSet;
-use reading::source::path;
-use reading::text::{Slice, Text};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::{Slice, Text};
 
 /// The keys whose whole value is that of an option.
 const OPTIONS: [(&str, &str); 12] = [

@@ -1,9 +1,9 @@
 //! What a script does with a name. Comments and messages never count.
 
 use super::{Command, LoopTest, Script, without_prose};
-use reading::comments;
-use reading::source::path;
-use reading::text::Text;
+use kraftlint_reading::comments;
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::Text;
 use std::borrow::Cow;
 use std::ptr;
 
@@ -135,7 +135,7 @@ fn code(operand: &Text) -> Cow<'_, str> {
 #[cfg(test)]
 mod tests {
     use crate::script::{Command, Script, parse_script};
-    use reading::source::FileId;
+    use kraftlint_reading::source::FileId;
 
     fn parsed(text: &str) -> Script {
         parse_script(FileId(0), text)

@@ -2,9 +2,9 @@
 
 use super::wrapper::program;
 use super::{Command, Script};
-use reading::hash::HashSet;
-use reading::source::path;
-use reading::text::Text;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::Text;
 
 /// A request with a body, for `/connectors` or `/connectors/NAME/config`.
 #[derive(Debug, Clone)]

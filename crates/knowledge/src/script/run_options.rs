@@ -1,9 +1,9 @@
 //! Splits the words after `docker run` into options, image and command.
 
 use super::Word;
-use reading::container::{OtherOption, Switches};
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::container::{OtherOption, Switches};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// A call of `docker run` or `docker create`, or the same with podman.
 #[derive(Debug, Clone)]

@@ -2,8 +2,8 @@
 
 use super::kafka_tools::{self, behind};
 use super::{Command, Format, Script};
-use reading::source::Span;
-use reading::text::{HOLE, Slice};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{HOLE, Slice};
 
 /// The password of a user for one mechanism. `None` is unknown.
 #[derive(Debug, Clone)]

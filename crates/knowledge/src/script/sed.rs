@@ -1,8 +1,8 @@
 //! What GNU `sed` makes of a text, for the commands with which people change settings: `s`, `d`, `a` and `c`, on all lines or on those that
 //! match a pattern.
 
-use reading::source::Span;
-use reading::text::{Base, Encoding, Holes as _, Slice, Text};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{Base, Encoding, Holes as _, Slice, Text};
 use regex::{Captures, Regex, RegexBuilder};
 
 /// A call of `sed`.

@@ -1,7 +1,7 @@
 use proptest::prelude::*;
 
 use super::*;
-use reading::text::HOLE;
+use kraftlint_reading::text::HOLE;
 
 fn script(s: &str) -> Script {
     parse_script(FileId(0), s)

@@ -8,7 +8,7 @@
 //! ```
 
 use super::{Command, Script, Shell, kafka_tools, parse};
-use reading::text::{Slice, Text};
+use kraftlint_reading::text::{Slice, Text};
 
 /// Replaces the commands that create topics with an unknown name or number of replicas by one for each topic, as far as the text shows them.
 pub(super) fn one_by_one(mut script: Script, text: Slice<'_>, shell: Shell<'_>) -> Script {
@@ -35,13 +35,14 @@ pub(super) fn one_by_one(mut script: Script, text: Slice<'_>, shell: Shell<'_>) 
 #[cfg(test)]
 mod tests {
     use crate::script::parse_script;
-    use reading::source::FileId;
+    use kraftlint_reading::source::FileId;
 
     /// The name and the factor of each topic.
     fn made(script: &str) -> String {
         let topics = parse_script(FileId(0), script).created_topics();
         let show = |t: &crate::script::CreateTopic| {
-            let text = |t: &Option<reading::text::Text>| t.as_ref().map_or("-", |t| t.as_str()).to_owned();
+            let text =
+                |t: &Option<kraftlint_reading::text::Text>| t.as_ref().map_or("-", |t| t.as_str()).to_owned();
             format!("{}={}", text(&t.name), text(&t.replication_factor))
         };
         topics.iter().map(show).collect::<Vec<_>>().join(" ")

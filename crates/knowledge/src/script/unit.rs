@@ -6,8 +6,8 @@
 
 use super::wrapper::{is_name, program};
 use super::{Script, Shell, parse};
-use reading::hash::HashMap;
-use reading::text::{Slice, Text, Use};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::text::{Slice, Text, Use};
 
 /// How much text variables may add in total.
 const MAX_EXPANSION: usize = 1 << 20;

@@ -2,9 +2,9 @@
 
 use super::run_options::run_options;
 use super::{Command, Input, Word};
-use reading::compose::CommandLine;
-use reading::source::{FileId, Span};
-use reading::text::Text;
+use kraftlint_reading::compose::CommandLine;
+use kraftlint_reading::source::{FileId, Span};
+use kraftlint_reading::text::Text;
 use std::ops::Range;
 
 /// The maximum number of words after `ssh host` that are read as a command.
@@ -43,7 +43,7 @@ impl Inner {
 
 /// The part of a path after its last `/`.
 pub(super) fn program(word: &Text) -> &str {
-    reading::source::path::file_name(word.as_str())
+    kraftlint_reading::source::path::file_name(word.as_str())
 }
 
 /// Is this the name of a shell?

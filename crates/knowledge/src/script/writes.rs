@@ -2,9 +2,9 @@
 
 use super::wrapper::program;
 use super::{Command, Script};
-use reading::hash::{HashMap, HashSet};
-use reading::source::path;
-use reading::text::{HOLE, Holes as _};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::{HOLE, Holes as _};
 
 /// The files that scripts create. The folder in which a script is started is unknown, so the end of a path decides.
 #[derive(Debug, Default)]
@@ -182,7 +182,7 @@ fn path_in(folder: &str, name: &str) -> String {
 mod tests {
     use super::Created;
     use crate::script::parse_script;
-    use reading::source::FileId;
+    use kraftlint_reading::source::FileId;
 
     #[test]
     fn scripts_create_files() {

@@ -2,7 +2,7 @@
 
 use crate::shared::addresses::host_and_port;
 use crate::shared::prelude::*;
-use model::{Resolved, Through};
+use kraftlint_model::{Resolved, Through};
 
 /// Does a broker's listener answer there, as seen from the service?
 pub(super) fn leads_to_broker(model: &Model, at: ProcessRef, address: &Text) -> bool {

@@ -12,10 +12,10 @@ use crate::shared::addresses::addresses;
 use crate::shared::code_search::{is_about_kafka, speaks_of_kafka};
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
-use knowledge::kafka::listener::Listener;
-use knowledge::neighbour::SPRING;
-use model::{Form, Unread};
-use reading::compose::Build;
+use kraftlint_knowledge::kafka::listener::Listener;
+use kraftlint_knowledge::neighbour::SPRING;
+use kraftlint_model::{Form, Unread};
+use kraftlint_reading::compose::Build;
 
 /// Of a program with more files than this, only those that speak of Kafka are kept.
 const SMALL_PROGRAM: usize = 64;

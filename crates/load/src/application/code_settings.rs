@@ -5,7 +5,7 @@
 use std::ops::Range;
 
 use crate::shared::prelude::*;
-use reading::comments;
+use kraftlint_reading::comments;
 
 const PROTOCOL: &str = "security.protocol";
 const MECHANISM: &str = "sasl.mechanism";
@@ -444,8 +444,8 @@ fn known(key: &str, text: &str, kind: Kind) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use reading::source::{FileId, Span};
-    use reading::text::Encoding;
+    use kraftlint_reading::source::{FileId, Span};
+    use kraftlint_reading::text::Encoding;
 
     /// The protocol, mechanism, user and password, with `?` for what is unknown.
     fn login(name: &str, code: &str) -> String {

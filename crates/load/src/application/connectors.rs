@@ -8,13 +8,13 @@ use crate::shared::framework;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::search::Search;
-use knowledge::kafka::provider;
-use knowledge::neighbour::{KSQLDB, connect};
-use knowledge::script::{Edit, Envelope};
-use model::{Connector, ScriptFile};
-use reading::budget::{Budget, Limit, beyond};
-use reading::json_object::Object;
-use reading::yaml;
+use kraftlint_knowledge::kafka::provider;
+use kraftlint_knowledge::neighbour::{KSQLDB, connect};
+use kraftlint_knowledge::script::{Edit, Envelope};
+use kraftlint_model::{Connector, ScriptFile};
+use kraftlint_reading::budget::{Budget, Limit, beyond};
+use kraftlint_reading::json_object::Object;
+use kraftlint_reading::yaml;
 
 /// The connectors in each application with a worker, and a client for each file in which they name brokers.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<Connector>) {

@@ -5,7 +5,7 @@ use std::cell::LazyCell;
 use super::script_tools::expects_failure;
 use crate::shared::addresses::is_local;
 use crate::shared::prelude::*;
-use model::{Runner, ScriptFile, Tool};
+use kraftlint_model::{Runner, ScriptFile, Tool};
 
 pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<Tool> {
     let mut calls = Vec::new();

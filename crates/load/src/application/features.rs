@@ -1,7 +1,7 @@
 //! The features of Kafka that the code of an application asks for.
 
 use crate::shared::prelude::*;
-use model::Feature;
+use kraftlint_model::Feature;
 
 /// How code asks for each: a word on the line, and the one to point at.
 const SIGNS: [(Feature, &str, &str); 11] = [

@@ -4,8 +4,8 @@ use std::cell::LazyCell;
 
 use crate::shared::prelude::*;
 use crate::shared::program;
-use knowledge::neighbour::{Parser, of_keys};
-use reading::properties;
+use kraftlint_knowledge::neighbour::{Parser, of_keys};
+use kraftlint_reading::properties;
 
 /// Those that the command of a container starts with that file.
 pub(crate) fn find(model: &Model, unknown: &[(ProcessRef, String)]) -> Vec<Neighbour> {

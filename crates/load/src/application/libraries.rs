@@ -4,10 +4,10 @@ use std::sync::LazyLock;
 
 use super::features;
 use crate::shared::prelude::*;
-use knowledge::kafka::list;
-use knowledge::neighbour::{Scheme, library};
-use model::{Application, UsedLibrary};
-use reading::compose::Build;
+use kraftlint_knowledge::kafka::list;
+use kraftlint_knowledge::neighbour::{Scheme, library};
+use kraftlint_model::{Application, UsedLibrary};
+use kraftlint_reading::compose::Build;
 use regex::Regex;
 
 /// What the files with dependencies, and the code with the brokers' address, say about each client.

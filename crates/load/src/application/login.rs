@@ -7,9 +7,9 @@ use super::mounted_settings::{is_settings, producer_limit};
 use super::property_sources::ContainerLogins;
 use crate::shared::code_search;
 use crate::shared::prelude::*;
-use knowledge::kafka::listener::PROTOCOLS;
-use model::ClientKind;
-use reading::comments;
+use kraftlint_knowledge::kafka::listener::PROTOCOLS;
+use kraftlint_model::ClientKind;
+use kraftlint_reading::comments;
 
 /// How the names of variables end that decide a login in many applications, and Kafka's keys for them.
 const VARIABLES: [(&str, &str); 5] = [

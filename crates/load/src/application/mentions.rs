@@ -14,11 +14,11 @@ use super::proxies::passes_on;
 use crate::shared::addresses::{addresses, addresses_in_content, host_and_port, is_local};
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
-use knowledge::kafka::hosted;
-use knowledge::neighbour::Without;
-use knowledge::neighbour::variables::{bare, is_servers_option, names_servers};
-use model::Resolved;
-use reading::comments;
+use kraftlint_knowledge::kafka::hosted;
+use kraftlint_knowledge::neighbour::Without;
+use kraftlint_knowledge::neighbour::variables::{bare, is_servers_option, names_servers};
+use kraftlint_model::Resolved;
+use kraftlint_reading::comments;
 
 /// Programs that only look whether a port is open, and never ask Kafka anything.
 const PORT_PROBES: [&str; 17] = [

@@ -5,10 +5,10 @@ use super::mounted_settings::is_settings;
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use crate::shared::resolved::stays_in_folder;
-use knowledge::image::reference::Reference;
-use knowledge::neighbour::library;
-use model::{ForeignSetting, Misnamed};
-use reading::properties::Property;
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::neighbour::library;
+use kraftlint_model::{ForeignSetting, Misnamed};
+use kraftlint_reading::properties::Property;
 
 /// The settings that librdkafka does not know, in a properties file that the code names.
 fn in_settings_files(reader: &Reader<'_>, model: &Model, name: &str, code: &str) -> Vec<ForeignSetting> {

@@ -33,7 +33,7 @@ mod spring_topics;
 
 use crate::shared::prelude::*;
 pub(crate) use inline_programs::find as find_inline;
-use model::OwnCode;
+use kraftlint_model::OwnCode;
 
 /// Adds the programs that connect to the nodes. `unknown`: the containers that are neither a node nor a known client, with their names.
 pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, unknown: &[(ProcessRef, String)]) {

@@ -9,9 +9,9 @@ use crate::shared::addresses::is_local;
 use crate::shared::framework;
 use crate::shared::prelude::*;
 use crate::shared::program::Entry;
-use knowledge::neighbour::variables::names_servers;
-use reading::source::Content;
-use reading::{dotenv, yaml};
+use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_reading::source::Content;
+use kraftlint_reading::{dotenv, yaml};
 
 /// The files that node-config reads on top of `default.*`, without their extension.
 const OVER_DEFAULT: [&str; 3] = ["custom-environment-variables", "development", "local"];

@@ -1,10 +1,10 @@
 //! The topics that clients write to, as far as their settings name them.
 
 use crate::shared::prelude::*;
-use knowledge::neighbour::topic_keys::{TopicKey, is_topic_name, topic_of_connector};
-use knowledge::neighbour::variables::{bare, is_message_size_limit};
-use knowledge::neighbour::{Parser, connect};
-use model::{Connector, Output};
+use kraftlint_knowledge::neighbour::topic_keys::{TopicKey, is_topic_name, topic_of_connector};
+use kraftlint_knowledge::neighbour::variables::{bare, is_message_size_limit};
+use kraftlint_knowledge::neighbour::{Parser, connect};
+use kraftlint_model::{Connector, Output};
 
 /// One for each client, or none if no check will ask for them.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Output> {

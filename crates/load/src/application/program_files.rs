@@ -6,8 +6,8 @@ use crate::shared::framework;
 use crate::shared::prelude::*;
 use crate::shared::program::{self, title};
 use crate::shared::settings_files::{is_yaml, read};
-use knowledge::kafka::voter;
-use knowledge::neighbour as programs;
+use kraftlint_knowledge::kafka::voter;
+use kraftlint_knowledge::neighbour as programs;
 
 /// Opens the files of JAAS and of proxies, for their syntax and for the doubts in them.
 pub(super) fn open_logins_and_proxies(reader: &mut Reader<'_>) {

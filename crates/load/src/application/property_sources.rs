@@ -7,8 +7,8 @@ use super::code;
 use crate::shared::code_search;
 use crate::shared::prelude::*;
 use crate::shared::program::is_for_login;
-use knowledge::neighbour::Parser;
-use reading::comments;
+use kraftlint_knowledge::neighbour::Parser;
+use kraftlint_reading::comments;
 
 /// For each neighbour: is it the file of an application that may get a login from elsewhere?
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<bool> {

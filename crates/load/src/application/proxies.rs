@@ -2,8 +2,8 @@
 
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
-use knowledge::image::reference::Reference;
-use knowledge::neighbour::proxy::PROXIES;
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::neighbour::proxy::PROXIES;
 
 /// Images that only look whether a port is open, or that Kafka connects to.
 const WATCHERS: [&str; 8] = [

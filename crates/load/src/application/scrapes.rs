@@ -4,8 +4,8 @@ use std::cell::OnceCell;
 
 use super::mounted_settings::in_files;
 use crate::shared::prelude::*;
-use knowledge::image::reference::Reference;
-use model::Scrape;
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_model::Scrape;
 
 /// Images that collect metrics over HTTP.
 const OVER_HTTP: [&str; 4] = ["prometheus", "vmagent", "victoria-metrics", "mimir"];

@@ -5,9 +5,8 @@ use std::cell::LazyCell;
 use super::{clients, script_tools};
 use crate::shared::prelude::*;
 use crate::shared::program;
-use knowledge::neighbour as programs;
-use knowledge::version_number;
-use model::ScriptFile;
+use kraftlint_knowledge::{neighbour as programs, version_number};
+use kraftlint_model::ScriptFile;
 
 pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<(Neighbour, Client)> {
     let in_containers = LazyCell::new(|| script_tools::in_containers(model));

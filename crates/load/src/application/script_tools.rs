@@ -10,9 +10,9 @@ use crate::shared::resolved::stays_in_folder;
 use crate::shared::search::Search;
 use crate::shared::setups::Setups;
 use crate::shared::tool_settings;
-use knowledge::neighbour::variables::names_servers;
-use knowledge::script::Call;
-use model::{Runner, Tool};
+use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::script::Call;
+use kraftlint_model::{Runner, Tool};
 
 /// Only a script with one of these can have a tool, or start an application.
 const SIGNS: [&str; 6] = ["--bootstrap", "--broker-list", "kcat", "kafkacat", "SERVERS=", "BROKERS="];

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use super::code;
 use crate::shared::prelude::*;
 use crate::shared::setups::Setups;
-use knowledge::neighbour::SPRING;
-use knowledge::neighbour::variables::bare;
-use model::{OwnCode, SpringListener};
-use reading::comments;
+use kraftlint_knowledge::neighbour::SPRING;
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_model::{OwnCode, SpringListener};
+use kraftlint_reading::comments;
 
 /// Settings that bring in others.
 const ELSEWHERE: [&str; 7] = [

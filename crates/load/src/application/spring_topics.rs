@@ -2,7 +2,7 @@
 
 use super::code;
 use crate::shared::prelude::*;
-use knowledge::neighbour::SPRING;
+use kraftlint_knowledge::neighbour::SPRING;
 
 /// For each neighbour: the numbers of replicas in its code, if it is the file of an application that defines topics.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Option<Vec<Text>>> {

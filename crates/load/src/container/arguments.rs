@@ -1,7 +1,7 @@
 //! Settings that reach a program as arguments inside a variable: `CMD_ARGS=--kafka.brokerConnect=…` and `JVM_OPTS=-Dkafka.brokerConnect=…`.
 
 use crate::shared::prelude::*;
-use knowledge::image::Environment;
+use kraftlint_knowledge::image::Environment;
 
 /// The variables with arguments for the program itself (Kafdrop's start script), and those with options for Java.
 const ARGUMENTS: &str = "CMD_ARGS";

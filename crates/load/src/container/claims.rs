@@ -8,7 +8,7 @@ use super::view::{Claim, Container};
 use crate::shared::identity::{Key, addresses};
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use knowledge::image::{self, Facts, Family, variable};
+use kraftlint_knowledge::image::{self, Facts, Family, variable};
 
 /// What speaks for a container, the strongest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -5,11 +5,11 @@ use super::view::Container;
 use crate::shared::binding;
 use crate::shared::prelude::*;
 use crate::shared::program::by_kind;
-use knowledge::image::{self, Environment};
-use knowledge::kafka::mention::says_kafka;
-use knowledge::neighbour::variables::names_servers;
-use knowledge::neighbour::{Program, clients};
-use model::ClientKind;
+use kraftlint_knowledge::image::{self, Environment};
+use kraftlint_knowledge::kafka::mention::says_kafka;
+use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::{Program, clients};
+use kraftlint_model::ClientKind;
 
 /// A service that is configured with the brokers' addresses.
 pub(super) fn client(

@@ -4,7 +4,7 @@
 
 use crate::shared::assumed::Provisional;
 use crate::shared::prelude::*;
-use knowledge::image::{ConfigFile, Facts};
+use kraftlint_knowledge::image::{ConfigFile, Facts};
 
 /// A node does not start without these variables. If one is missing, the folder is meant to have a file.
 const REQUIRED: [&str; 3] = ["_PROCESS_ROLES", "_CONTROLLER_LISTENER_NAMES", "_LISTENERS"];

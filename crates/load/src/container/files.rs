@@ -7,15 +7,15 @@ use super::vendor_scripts;
 use super::view::Container;
 use crate::shared::prelude::*;
 use crate::shared::{owner, standalone, template};
-use knowledge::image::dockerfile::Built;
-use knowledge::image::{ConfigFile, Environment, Facts, Family};
-use knowledge::kafka::{pem, placeholder};
-use knowledge::script::Certificate;
-use model::JaasFile;
-use reading::compose::Problem;
-use reading::jinja::{self, Syntax};
-use reading::properties;
-use reading::source::ReadError;
+use kraftlint_knowledge::image::dockerfile::Built;
+use kraftlint_knowledge::image::{ConfigFile, Environment, Facts, Family};
+use kraftlint_knowledge::kafka::{pem, placeholder};
+use kraftlint_knowledge::script::Certificate;
+use kraftlint_model::JaasFile;
+use kraftlint_reading::compose::Problem;
+use kraftlint_reading::jinja::{self, Syntax};
+use kraftlint_reading::properties;
+use kraftlint_reading::source::ReadError;
 
 /// Reads the property file that `mount` provides at `path` in the container of `node`.
 pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Mount, path: &str) -> ConfigFile {

@@ -2,8 +2,8 @@
 
 use super::view::Container;
 use crate::shared::prelude::*;
-use knowledge::image::scripts::mentions_entrypoint;
-use reading::text::Holes as _;
+use kraftlint_knowledge::image::scripts::mentions_entrypoint;
+use kraftlint_reading::text::Holes as _;
 
 /// An image brings its own folders below these.
 const SYSTEM_FOLDERS: [&str; 8] = ["/bitnami", "/etc", "/home", "/opt", "/run", "/tmp", "/usr", "/var"];

@@ -4,10 +4,10 @@
 use std::borrow::Cow;
 
 use crate::shared::prelude::*;
-use knowledge::image::variable::is_for_image;
-use model::Invisible;
-use reading::invisible;
-use reading::text::Part;
+use kraftlint_knowledge::image::variable::is_for_image;
+use kraftlint_model::Invisible;
+use kraftlint_reading::invisible;
+use kraftlint_reading::text::Part;
 
 /// `environment` without them, and where they were.
 pub(super) fn take_out(environment: &[Variable]) -> (Cow<'_, [Variable]>, Vec<Invisible>) {

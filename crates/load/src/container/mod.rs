@@ -22,11 +22,11 @@ mod view;
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use model::stage::Stages;
-use model::{DeploymentRef, Document, Instance, Phase};
+use kraftlint_model::stage::Stages;
+use kraftlint_model::{DeploymentRef, Document, Instance, Phase};
+use kraftlint_reading::compose::Problem;
 pub(crate) use process::Containers;
 use process::Stage;
-use reading::compose::Problem;
 
 /// Adds what the containers run, in the deployments from number `first` on.
 pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> Containers {

@@ -7,13 +7,13 @@ use super::view::Container;
 use crate::shared::prelude::*;
 use crate::shared::program::{is_for_login, options};
 use crate::shared::settings_files;
-use knowledge::image::Environment;
-use knowledge::image::reference::Reference;
-use knowledge::image::scripts::replaces_scripts;
-use knowledge::neighbour::login::is_on;
-use knowledge::neighbour::{self, Change, Parser, Program, burrow};
-use model::JaasFile;
-use reading::{properties, yaml};
+use kraftlint_knowledge::image::Environment;
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::scripts::replaces_scripts;
+use kraftlint_knowledge::neighbour::login::is_on;
+use kraftlint_knowledge::neighbour::{self, Change, Parser, Program, burrow};
+use kraftlint_model::JaasFile;
+use kraftlint_reading::{properties, yaml};
 
 /// The program in `container`, if it is a known one and its own start script may run.
 pub(super) fn neighbour(

@@ -10,14 +10,14 @@ use crate::shared::identity::{Key, addresses};
 use crate::shared::prelude::*;
 use crate::shared::toolbox::is_toolbox;
 use crate::shared::{commands, edited};
-use knowledge::image::dockerfile::Built;
-use knowledge::image::reference::Reference;
-use knowledge::image::scripts::{guards_entrypoint, uses_entrypoint};
-use knowledge::image::{self, Environment, Family, Image, style, variable};
-use knowledge::kafka::cluster_id::{ClusterId, IdValue};
-use knowledge::script::PossibleEdits;
-use model::{Entry, Networking, Stack};
-use reading::compose::Problem;
+use kraftlint_knowledge::image::dockerfile::Built;
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::scripts::{guards_entrypoint, uses_entrypoint};
+use kraftlint_knowledge::image::{self, Environment, Family, Image, style, variable};
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdValue};
+use kraftlint_knowledge::script::PossibleEdits;
+use kraftlint_model::{Entry, Networking, Stack};
+use kraftlint_reading::compose::Problem;
 
 /// The node that the container runs. `None` if it runs no Kafka server.
 pub(super) fn read(
@@ -161,7 +161,7 @@ fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {
         Networking::Host(_) if process.instance.ordinal.is_some() => Stack::Unknown,
         // Swarm chooses a machine for each service.
         Networking::Host(_)
-            if model::swarm::host_network(&deployment.networks, &process.instance).is_some() =>
+            if kraftlint_model::swarm::host_network(&deployment.networks, &process.instance).is_some() =>
         {
             process.pinned_host().map_or(Stack::SomeHost, |host| Stack::Host(host.to_owned()))
         }

@@ -4,8 +4,8 @@
 use super::view::Container;
 use crate::shared::commands;
 use crate::shared::prelude::*;
-use knowledge::kafka::cluster_id::{ClusterId, IdValue};
-use model::{Backing, Pod};
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdValue};
+use kraftlint_model::{Backing, Pod};
 
 const HASHES: [&str; 4] = ["md5sum", "sha1sum", "sha256sum", "sha512sum"];
 

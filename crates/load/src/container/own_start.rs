@@ -7,9 +7,9 @@ use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::walk::{Start, Walk};
 use crate::shared::{commands, dockerfiles, edited, owner};
-use knowledge::image::reference::Reference;
-use knowledge::script::{Format, ServerStart};
-use reading::text::Holes as _;
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::script::{Format, ServerStart};
+use kraftlint_reading::text::Holes as _;
 
 /// Gives the node the settings that are in the file `config` when Kafka starts.
 pub(super) fn read_file(
@@ -128,7 +128,7 @@ pub(super) fn apply_arguments(node: &mut Node, start: &ServerStart) {
 pub(super) fn add_id_of_build(node: &mut Node, container: &Container<'_>, run: &Run) {
     let process = container.process;
     // Docker fills a new volume from the image. Kubernetes does not.
-    let is_pod = matches!(process.networking(), model::Networking::Flat);
+    let is_pod = matches!(process.networking(), kraftlint_model::Networking::Flat);
     let hides =
         |mount: &Mount| is_pod || !matches!(mount.source, MountSource::Volume(_) | MountSource::Anonymous);
     let is_kept = node

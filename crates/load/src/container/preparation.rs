@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use super::view::Container;
 use crate::shared::prelude::*;
 use crate::shared::walk::Walk;
-use knowledge::script::Input;
-use model::started::{Started, WholeStart};
-use reading::container::MountKind;
+use kraftlint_knowledge::script::Input;
+use kraftlint_model::started::{Started, WholeStart};
+use kraftlint_reading::container::MountKind;
 
 /// The known files, by the name of their volume and their path in it.
 type Files = BTreeMap<String, Text>;

@@ -8,8 +8,8 @@ use super::view::Claim;
 use super::{client, invisible, neighbour, node, own_start, preparation, program, tools};
 use crate::shared::commands::{Commands, ScriptFile};
 use crate::shared::prelude::*;
-use model::started::Started;
-use model::{Form, Phase, Topic, Unread};
+use kraftlint_model::started::Started;
+use kraftlint_model::{Form, Phase, Topic, Unread};
 
 /// What containers leave for later phases.
 #[derive(Default)]

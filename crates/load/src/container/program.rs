@@ -7,8 +7,8 @@ use super::view::{Claim, Container};
 use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
 use crate::shared::walk::Walk;
-use knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint, uses_entrypoint};
-use reading::text::Holes as _;
+use kraftlint_knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint, uses_entrypoint};
+use kraftlint_reading::text::Holes as _;
 
 /// Reads the container's entrypoint and command.
 pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {

@@ -1,10 +1,10 @@
 //! What the command of a container does, as plain data. `program` finds it out.
 
 use crate::shared::commands::Commands;
-use knowledge::script::Command;
-use model::started::Started;
-use reading::gap::Gap;
-use reading::text::Text;
+use kraftlint_knowledge::script::Command;
+use kraftlint_model::started::Started;
+use kraftlint_reading::gap::Gap;
+use kraftlint_reading::text::Text;
 
 /// The purpose of a container. If it does several things, the last one in this order counts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]

@@ -7,8 +7,8 @@ use super::view::Container;
 use crate::shared::addresses::is_local;
 use crate::shared::prelude::*;
 use crate::shared::tool_settings;
-use knowledge::script::Call;
-use model::{Runner, Tool, Topic};
+use kraftlint_knowledge::script::Call;
+use kraftlint_model::{Runner, Tool, Topic};
 
 /// `calls`: those in the command of the container. `node`, `topics`: what it runs and creates.
 pub(super) fn of(

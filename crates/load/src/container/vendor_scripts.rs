@@ -3,12 +3,12 @@
 use super::run::Run;
 use super::view::Container;
 use crate::shared::prelude::*;
-use knowledge::image::reference::Reference;
-use knowledge::image::scripts::{
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::scripts::{
     has_start_scripts, is_read_at_start, keeps_start, never_runs, only_leads_to_entrypoint,
     prepares_for_kraft, replaces_scripts,
 };
-use knowledge::image::{Environment, Family};
+use kraftlint_knowledge::image::{Environment, Family};
 
 /// True if the image starts as the vendor's does: no command of its build and no mount changes what that start reads.
 pub(super) fn are_pristine(container: &Container<'_>, run: &Run) -> bool {

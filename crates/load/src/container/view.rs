@@ -8,14 +8,14 @@ use crate::shared::contents::Contents;
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use crate::shared::walk::Start;
-use knowledge::image::dockerfile::Built;
-use knowledge::image::reference::Reference;
-use knowledge::image::scripts::{mentions_entrypoint, unsets_variable};
-use knowledge::image::{self, Environment, Family, Image};
-use knowledge::kafka::placeholder;
-use knowledge::secret::is_secret_key;
-use model::EndpointKind;
-use reading::container::Words;
+use kraftlint_knowledge::image::dockerfile::Built;
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::scripts::{mentions_entrypoint, unsets_variable};
+use kraftlint_knowledge::image::{self, Environment, Family, Image};
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_knowledge::secret::is_secret_key;
+use kraftlint_model::EndpointKind;
+use kraftlint_reading::container::Words;
 
 /// Whom the variables of a server in a container are meant for. `claims` finds it out.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
@@ -125,7 +125,7 @@ impl<'s> Container<'s> {
             variables: if may_use_variables { self.variables() } else { Vec::new() },
             has_no_others: may_use_variables && self.has_no_other_variables(),
             has_plain_base,
-            has_service_links: matches!(self.process.networking(), model::Networking::Flat),
+            has_service_links: matches!(self.process.networking(), kraftlint_model::Networking::Flat),
             sh_may_be_dash: self.sh_may_be_dash(has_plain_base),
             is_entrypoint: Box::new(|word| self.names_entrypoint(word)),
             sample: None,
@@ -228,14 +228,14 @@ impl<'s> Container<'s> {
         let name = match self.process.instance.numbered_name() {
             Some(name) => Text::decoded(name, at),
             None => given()
-                .filter(|_| matches!(self.process.networking(), model::Networking::Own))
+                .filter(|_| matches!(self.process.networking(), kraftlint_model::Networking::Own))
                 .map(|given| Text::decoded(given.host.as_str(), given.host.span()))?,
         };
         let is_free = self.process.variable("HOSTNAME").is_none();
         is_free.then(|| (Text::decoded("HOSTNAME", at), name))
     }
 
-    /// See [`model::Node`].
+    /// See [`kraftlint_model::Node`].
     pub(super) fn for_scripts(&self, run: &Run) -> Vec<Variable> {
         const READ: [&str; 3] = ["JMX_PORT", "KAFKA_HEAP_OPTS", "KAFKA_JMX_OPTS"];
         const JAVA_OPTIONS: [&str; 4] =

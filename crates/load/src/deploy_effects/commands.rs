@@ -7,9 +7,9 @@ use super::pod_commands::Workloads;
 use super::{unknown, variables};
 use crate::shared::delivery::digest;
 use crate::shared::prelude::*;
-use model::handling::Handling;
-use model::started::WholeStart;
-use model::storage::disks::DataDir;
+use kraftlint_model::handling::Handling;
+use kraftlint_model::started::WholeStart;
+use kraftlint_model::storage::disks::DataDir;
 
 /// Reads them for one node.
 pub(super) struct Commands<'c> {

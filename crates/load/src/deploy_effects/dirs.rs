@@ -1,10 +1,10 @@
 //! Where a command sees the data directories of a node, and whether it deletes one.
 
 use crate::shared::prelude::*;
-use knowledge::script::harm;
-use model::handling::Erasure;
-use model::storage::disks::{DataDir, Disk};
-use model::storage::mounts::is_at_or_below;
+use kraftlint_knowledge::script::harm;
+use kraftlint_model::handling::Erasure;
+use kraftlint_model::storage::disks::{DataDir, Disk};
+use kraftlint_model::storage::mounts::is_at_or_below;
 
 /// A lasting data directory, as a command sees it.
 pub(super) struct Seen<'m> {
@@ -23,7 +23,7 @@ impl Seen<'_> {
 /// What it means for these `dirs` that `folder` is removed, or all that is in it.
 pub(super) fn erased_by(folder: &str, place: Span, dirs: &[Seen<'_>]) -> Option<Erasure> {
     let folder = folder.trim_end_matches("/*").trim_end_matches('/');
-    if !folder.starts_with('/') || folder.contains(reading::text::HOLE) {
+    if !folder.starts_with('/') || folder.contains(kraftlint_reading::text::HOLE) {
         return None;
     }
     let dir = dirs.iter().find(|dir| is_at_or_below(&dir.path, folder))?;

@@ -3,8 +3,8 @@
 use crate::platform::kubernetes::objects::{Object, Objects};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::PodVolume;
-use model::storage::mounts::is_at_or_below;
+use kraftlint_model::PodVolume;
+use kraftlint_model::storage::mounts::is_at_or_below;
 
 /// The workloads of all pods, by their folder and name.
 pub(super) struct Workloads<'o> {

@@ -6,9 +6,9 @@ use super::dirs::Seen;
 use crate::shared::delivery::digest;
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
-use knowledge::image::scripts::mentions_entrypoint;
-use knowledge::script::{Input, called_script, harm};
-use reading::text::Holes as _;
+use kraftlint_knowledge::image::scripts::mentions_entrypoint;
+use kraftlint_knowledge::script::{Input, called_script, harm};
+use kraftlint_reading::text::Holes as _;
 
 /// The starts of the variables that decide which code runs, or as whom. No rule judges them.
 pub(super) const FOR_RUNTIME: [&str; 11] =

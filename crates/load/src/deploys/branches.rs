@@ -101,7 +101,7 @@ pub(super) fn is_in_reset(command: &Command) -> bool {
 
 /// Is this place in a target of make between `ifdef` or `ifeq` and its `endif`?
 pub(super) fn is_in_make_conditional(sources: &Sources, target: &Routine, place: Span) -> bool {
-    if !reading::source::is_makefile(sources.name(place.file)) || !target.place.contains(place) {
+    if !kraftlint_reading::source::is_makefile(sources.name(place.file)) || !target.place.contains(place) {
         return false;
     }
     let before = sources.text(Span { end: place.start, ..target.place });

@@ -17,9 +17,9 @@ use crate::shared::prelude::*;
 use crate::shared::resolved::{self, ResolvedCommand, path_on_host};
 use crate::shared::routines::Shell;
 use by_name::Runner;
-use knowledge::script::harm;
-use model::commands::Origin;
-use reading::text::HOLE;
+use kraftlint_knowledge::script::harm;
+use kraftlint_model::commands::Origin;
+use kraftlint_reading::text::HOLE;
 
 /// The container that `docker exec`, `docker run` or `kubectl exec` has entered.
 struct Entered {

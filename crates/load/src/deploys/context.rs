@@ -5,7 +5,7 @@ use super::catalog::Catalog;
 use super::nodes::NodeIndex;
 use crate::shared::prelude::*;
 use crate::shared::resolved::variables::Loader;
-use reading::budget::Budget;
+use kraftlint_reading::budget::Budget;
 
 pub(super) struct Context<'c> {
     pub(super) reader: &'c Reader<'c>,

@@ -7,9 +7,9 @@ use super::variables::{name_and_default, partly_known};
 use crate::shared::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::resolved::BareCommand;
-use model::deploy::Project;
-use reading::source::is_makefile;
-use reading::text::{HOLE, Holes as _};
+use kraftlint_model::deploy::Project;
+use kraftlint_reading::source::is_makefile;
+use kraftlint_reading::text::{HOLE, Holes as _};
 use script::{Input, Word};
 
 /// The options of the verbs in this file whose value is the next word.

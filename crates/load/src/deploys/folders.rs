@@ -4,9 +4,9 @@ use super::host_path::HostPath;
 use super::nodes::Nodes;
 use super::variables::with_first_variable;
 use crate::shared::prelude::*;
-use knowledge::script::harm::removes_folder;
-use model::storage::disks::{DataDir, Disk};
-use model::storage::partly_known::with_variable_names;
+use kraftlint_knowledge::script::harm::removes_folder;
+use kraftlint_model::storage::disks::{DataDir, Disk};
+use kraftlint_model::storage::partly_known::with_variable_names;
 
 /// The container in which a command runs.
 pub(super) struct Container {

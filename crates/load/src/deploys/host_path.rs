@@ -4,8 +4,8 @@ use super::variables::{name_and_default, partly_known};
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
 use crate::shared::resolved::{Folder, is_on_host, path_on_host};
-use model::storage::partly_known::with_variable_names;
-use reading::text::HOLE;
+use kraftlint_model::storage::partly_known::with_variable_names;
+use kraftlint_reading::text::HOLE;
 
 /// The unknown start of a path is taken for the checkout if it is written with one of these words.
 const FOR_CHECKOUT: [&str; 7] =

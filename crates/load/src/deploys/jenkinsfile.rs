@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 use crate::shared::prelude::*;
 use crate::shared::routines::{Purpose, Routine, Shell, Step};
-use model::commands::Origin;
-use reading::words::is_listed;
+use kraftlint_model::commands::Origin;
+use kraftlint_reading::words::is_listed;
 
 /// The blocks whose steps run in a normal build.
 const UNCONDITIONAL: &str = "\
@@ -161,8 +161,10 @@ impl<'t> Scanner<'t> {
         match block.keyword.as_str() {
             "dir" => {
                 let written = self.argument.replace("${WORKSPACE}", ".").replace("${env.WORKSPACE}", ".");
-                block.folder =
-                    path::join(&block.folder, &written.replace('$', &reading::text::HOLE.to_string()));
+                block.folder = path::join(
+                    &block.folder,
+                    &written.replace('$', &kraftlint_reading::text::HOLE.to_string()),
+                );
             }
             "stage" => {
                 block.is_test |= Purpose::of(self.argument) == Some(Purpose::Test);

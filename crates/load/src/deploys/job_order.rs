@@ -5,7 +5,7 @@ use crate::shared::prelude::*;
 use crate::shared::routines::{Routine, has_own_docker};
 use crate::shared::yaml_fields::at;
 use crate::shared::yaml_parts::pairs;
-use reading::yaml::NodeId;
+use kraftlint_reading::yaml::NodeId;
 
 /// The keys that choose the machine of a job.
 const FOR_RUNNER: [&str; 2] = ["runs-on", "tags"];

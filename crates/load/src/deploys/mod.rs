@@ -35,9 +35,9 @@ use crate::shared::routines::Purpose;
 use branches::CallsInBlocks;
 use catalog::Catalog;
 use context::Context;
-use model::deploy::Deploy;
+use kraftlint_model::deploy::Deploy;
+use kraftlint_reading::budget::{Budget, beyond};
 use nodes::NodeIndex;
-use reading::budget::{Budget, beyond};
 use removals::NodeSteps;
 use sequence::Sequences;
 

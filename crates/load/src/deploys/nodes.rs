@@ -6,9 +6,9 @@ use crate::platform::launch::Projects;
 use crate::shared::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::signs::names_server;
-use model::{EndpointKind, Platform};
-use reading::budget::Budget;
-use reading::compose::{Start, is_default_file};
+use kraftlint_model::{EndpointKind, Platform};
+use kraftlint_reading::budget::Budget;
+use kraftlint_reading::compose::{Start, is_default_file};
 
 /// Sorted.
 pub(super) type Nodes = Rc<[NodeRef]>;

@@ -9,10 +9,10 @@ use super::step::{Effect, Start, Step, UnusedVolumes};
 use super::{topics, trials};
 use crate::shared::prelude::*;
 use crate::shared::routines::{Purpose, Routine};
-use model::deploy::{self, Deploy, Removal, Removed};
-use model::storage::disks::{DataDir, Disk};
-use model::storage::partly_known::PartlyKnown;
-use reading::text::HOLE;
+use kraftlint_model::deploy::{self, Deploy, Removal, Removed};
+use kraftlint_model::storage::disks::{DataDir, Disk};
+use kraftlint_model::storage::partly_known::PartlyKnown;
+use kraftlint_reading::text::HOLE;
 
 /// What comparing two commands costs, in steps of the budget.
 const STEPS_PER_COMPARISON: usize = 20;

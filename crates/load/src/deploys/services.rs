@@ -6,8 +6,8 @@ use super::topics::{self, is_scratch_topic};
 use super::variables::partly_known;
 use crate::shared::prelude::*;
 use crate::shared::routines::Purpose;
-use model::Resolved;
-use model::deploy::{Deploy, Removal, Removed};
+use kraftlint_model::Resolved;
+use kraftlint_model::deploy::{Deploy, Removal, Removed};
 
 /// Each such container, as a deploy of the node that it connects to.
 pub(super) fn deleting_topics(sources: &Sources, model: &Model) -> Vec<(NodeRef, Deploy)> {

@@ -6,8 +6,8 @@ use super::folders::RemovedFolder;
 use super::host_path::HostPath;
 use super::nodes::Nodes;
 use crate::shared::prelude::*;
-use model::deploy::Project;
-use model::storage::partly_known::PartlyKnown;
+use kraftlint_model::deploy::Project;
+use kraftlint_model::storage::partly_known::PartlyKnown;
 
 /// An effect, and the word to point at.
 pub(super) type Found = (Effect, Span);
@@ -78,7 +78,7 @@ pub(super) struct UnusedVolumes {
     pub(super) project: Option<String>,
     /// Filters select the volumes whose names contain these texts. `^` and `$` stand for the ends of a name, and `|` for "or".
     pub(super) parts_of_name: Vec<String>,
-    /// See [`model::deploy::Removed::UnusedVolume`].
+    /// See [`kraftlint_model::deploy::Removed::UnusedVolume`].
     pub(super) is_kept_by_new_engines: bool,
 }
 

@@ -3,8 +3,8 @@
 use super::step::Effect;
 use super::variables::partly_known;
 use crate::shared::prelude::*;
-use model::storage::partly_known::PartlyKnown;
-use reading::text::{HOLE, Holes as _, fits};
+use kraftlint_model::storage::partly_known::PartlyKnown;
+use kraftlint_reading::text::{HOLE, Holes as _, fits};
 
 /// For `kafka-topics --create`, and for a producer, whose first message creates a missing topic.
 pub(super) fn creation(sources: &Sources, command: &Command) -> Option<Effect> {

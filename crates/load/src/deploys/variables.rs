@@ -2,9 +2,9 @@
 
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
-use model::storage::partly_known::{HoleSources, PartlyKnown};
-use reading::source::is_makefile;
-use reading::text::HOLE;
+use kraftlint_model::storage::partly_known::{HoleSources, PartlyKnown};
+use kraftlint_reading::source::is_makefile;
+use kraftlint_reading::text::HOLE;
 
 /// Splits a word into its known text and its references.
 pub(super) fn partly_known(sources: &Sources, word: Slice<'_>) -> PartlyKnown {

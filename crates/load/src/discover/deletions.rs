@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use model::deletions::{Accepted, Deletions, LIST};
-use reading::sort::distinct;
-use reading::source::{Files, Kind, path};
+use kraftlint_model::deletions::{Accepted, Deletions, LIST};
+use kraftlint_reading::sort::distinct;
+use kraftlint_reading::source::{Files, Kind, path};
 
 /// Those in, above and below the normalised `roots`.
 pub(crate) fn read(files: &dyn Files, roots: &[String]) -> Deletions {

@@ -9,8 +9,10 @@ pub(crate) mod unusual_names;
 use crate::shared::dockerfiles::is_dockerfile;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
-use reading::compose::Problem;
-use reading::source::{Content, ReadError, is_cloud_config, is_user_data, may_be_tracked, role_of_named};
+use kraftlint_reading::compose::Problem;
+use kraftlint_reading::source::{
+    Content, ReadError, is_cloud_config, is_user_data, may_be_tracked, role_of_named,
+};
 
 /// The files below the roots.
 pub(crate) struct Found {

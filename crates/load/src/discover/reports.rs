@@ -1,8 +1,8 @@
 //! Baselines and saved reports of kraftlint. They name files and quote settings, but nothing runs them.
 
-use reading::by_name;
-use reading::source::{Candidate, Files, Kind, ReadError};
-use reading::words::starts_with_any;
+use kraftlint_reading::by_name;
+use kraftlint_reading::source::{Candidate, Files, Kind, ReadError};
+use kraftlint_reading::words::starts_with_any;
 
 /// How much of the start of a file shows whether kraftlint wrote it.
 const HEAD: usize = 2048;

@@ -4,10 +4,10 @@ use crate::shared::owner::Owner;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::{owner, signs};
-use knowledge::kafka::placeholder;
-use reading::compose::Problem;
-use reading::properties;
-use reading::source::{Content, role_of, role_of_named};
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_reading::compose::Problem;
+use kraftlint_reading::properties;
+use kraftlint_reading::source::{Content, role_of, role_of_named};
 
 /// The keys that say which node a file is for.
 const OF_NODE: [&str; 7] = [

@@ -2,7 +2,7 @@
 
 use super::notes::{Cause, Notes};
 use crate::shared::prelude::*;
-use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 
 pub(super) fn find(notes: &mut Notes<'_>) {
     let (sources, model) = (&notes.reader.sources, notes.model);

@@ -2,8 +2,8 @@
 
 use super::notes::{Aspect, Cause, Doubt, Notes, Whom};
 use crate::shared::prelude::*;
-use model::Platform;
-use reading::source::role_of;
+use kraftlint_model::Platform;
+use kraftlint_reading::source::role_of;
 
 /// Every sign below has one of these.
 pub(super) const SIGNS: [&str; 12] = [

@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
+use kraftlint_model::doubts::KEYS;
 use memchr::memmem;
-use model::doubts::KEYS;
 
 /// What comes before the key in a variable or a path for Kafka.
 const PREFIXES: [&str; 4] = ["kafka.", "kafka.cfg.", "kafka.kraft.", "config."];

@@ -24,10 +24,10 @@ mod variables;
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use model::doubts::{Cause, Target};
-use model::{Aspect, Clusters};
+use kraftlint_model::doubts::{Cause, Target};
+use kraftlint_model::{Aspect, Clusters};
+use kraftlint_reading::budget::{Budget, beyond};
 use notes::Notes;
-use reading::budget::{Budget, beyond};
 
 /// An answer names the first doubt that concerns it, so the plainest come first.
 const FINDERS: &[fn(&mut Notes<'_>)] = &[

@@ -7,11 +7,11 @@ pub(super) use super::reach::Whom;
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-pub(super) use model::Aspect;
-use model::Clusters;
-pub(super) use model::doubts::{Cause, Doubt};
-use model::doubts::{Doubts, KEYS, Target};
-use reading::budget::Budget;
+pub(super) use kraftlint_model::Aspect;
+use kraftlint_model::Clusters;
+pub(super) use kraftlint_model::doubts::{Cause, Doubt};
+use kraftlint_model::doubts::{Doubts, KEYS, Target};
+use kraftlint_reading::budget::Budget;
 
 pub(super) struct Notes<'a> {
     pub(super) reader: &'a Reader<'a>,

@@ -6,7 +6,7 @@ use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::unread::open_where;
 use crate::unread::other_tools::{is_data, open_code};
-use reading::source::is_cloud_config;
+use kraftlint_reading::source::is_cloud_config;
 
 /// Opens their files, if these may raise any doubt.
 pub(super) fn open(reader: &mut Reader<'_>) -> HashSet<FileId> {

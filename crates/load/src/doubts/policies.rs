@@ -3,8 +3,8 @@
 use super::notes::{Aspect, Cause, Doubt, Notes, Whom};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::kafka::mention::says_kafka;
-use reading::source::role_of;
+use kraftlint_knowledge::kafka::mention::says_kafka;
+use kraftlint_reading::source::role_of;
 
 /// How their kinds end, and the resource of Terraform.
 pub(super) const KINDS: [&str; 6] = [
@@ -91,7 +91,7 @@ fn is_elsewhere(model: &Model, policy: &Value, node: &Node) -> bool {
 
 fn may_have(model: &Model, node: &Node, wanted: &[(String, String)]) -> bool {
     if let Some(pod) = model.pod(node).filter(|pod| !pod.labels.is_empty()) {
-        let is_added = |key: &str| knowledge::kubernetes::POD_LABELS.contains(&key);
+        let is_added = |key: &str| kraftlint_knowledge::kubernetes::POD_LABELS.contains(&key);
         return wanted.iter().all(|label| pod.labels.contains(label) || is_added(&label.0));
     }
 

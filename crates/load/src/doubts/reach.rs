@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
-use model::doubts::{About, Doubt, Target};
-use model::{Aspect, DeploymentRef, Platform, Resolved, Stack};
+use kraftlint_model::doubts::{About, Doubt, Target};
+use kraftlint_model::{Aspect, DeploymentRef, Platform, Resolved, Stack};
 
 /// Whom a doubt concerns. A file says nothing about what is outside its [setup](Model::setup), unless that uses it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
-use knowledge::neighbour::SPRING;
+use kraftlint_knowledge::neighbour::SPRING;
 
 /// Is there a program that reads such keys?
 type Applies = fn(&Model) -> bool;

@@ -1,7 +1,7 @@
 //! Clusters of Confluent's operator that span several sites. There the user chooses the ids and the voters, site by site.
 
 use super::notes::{Cause, Notes};
-use model::Operator;
+use kraftlint_model::Operator;
 
 const OFFSET: &str = "platform.confluent.io/broker-id-offset";
 

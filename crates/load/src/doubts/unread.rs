@@ -4,8 +4,8 @@
 
 use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
-use model::selection::Overlooked;
-use model::{Form, Resolved, Unread};
+use kraftlint_model::selection::Overlooked;
+use kraftlint_model::{Form, Resolved, Unread};
 
 pub(super) fn find(notes: &mut Notes<'_>) {
     for unread in &notes.model.unread {

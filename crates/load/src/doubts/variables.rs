@@ -8,11 +8,11 @@ use crate::shared::env_writers::may_write_env_file;
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
 use crate::shared::resolved::exports::Export;
-use knowledge::kafka::cluster_id::IdValue;
-use model::Form;
-use model::doubts::KEYS;
-use reading::compose::Basis;
-use reading::source::role_of;
+use kraftlint_knowledge::kafka::cluster_id::IdValue;
+use kraftlint_model::Form;
+use kraftlint_model::doubts::KEYS;
+use kraftlint_reading::compose::Basis;
+use kraftlint_reading::source::role_of;
 
 /// A value of a node that depends on a variable.
 struct User<'m> {

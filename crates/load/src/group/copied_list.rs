@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
-use model::quorum::Address;
-use model::{Cluster, Resolved};
+use kraftlint_model::quorum::Address;
+use kraftlint_model::{Cluster, Resolved};
 
 /// Each list is compared with each controller, and one slip joins only two.
 const MOST_LISTS: usize = 4;

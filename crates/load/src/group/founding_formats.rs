@@ -3,7 +3,7 @@
 
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
-use knowledge::script::Format;
+use kraftlint_knowledge::script::Format;
 
 pub(super) type ByNode<'s> = HashMap<NodeRef, Vec<&'s Format>>;
 

@@ -24,9 +24,9 @@ use crate::options::Options;
 use crate::select::Selected;
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
-use knowledge::kafka::list;
-use model::{Cluster, Clusters, Table};
-use reading::sort::Union;
+use kraftlint_knowledge::kafka::list;
+use kraftlint_model::{Cluster, Clusters, Table};
+use kraftlint_reading::sort::Union;
 
 const ALONE: &str = "no other node uses the same controllers";
 
@@ -566,7 +566,7 @@ impl Whole {
 }
 
 /// The servers in the list of a client or topic, which determine its cluster.
-pub(crate) fn servers(value: &reading::text::Text) -> Vec<(Option<Cow<'_, str>>, Option<u16>)> {
+pub(crate) fn servers(value: &kraftlint_reading::text::Text) -> Vec<(Option<Cow<'_, str>>, Option<u16>)> {
     list::filled(value.slice())
         .filter_map(|e| {
             let a = address::host_port(e)?;

@@ -7,7 +7,7 @@ use super::side_by_side;
 use super::view::{Entry, Id, QuorumView, Token, Words};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::Table;
+use kraftlint_model::Table;
 
 /// The nodes with their views of the quorum.
 #[derive(Clone, Copy)]

@@ -1,8 +1,8 @@
 //! A bootstrap server has no id, so with a misspelt host it would stand for a controller that is not in the files.
 
 use crate::shared::prelude::*;
-use knowledge::spelling::is_near;
-use model::Resolved;
+use kraftlint_knowledge::spelling::is_near;
+use kraftlint_model::Resolved;
 
 /// The service that `host` is meant for: a controller with nearly that name, which a list of containers leaves out.
 pub(super) fn service_for<'m>(model: &'m Model, node: &Node, host: &str) -> Option<&'m str> {

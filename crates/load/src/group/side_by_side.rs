@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::{Cluster, Naming};
+use kraftlint_model::{Cluster, Naming};
 
 /// Nodes with the same place are side by side.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]

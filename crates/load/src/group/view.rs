@@ -11,10 +11,10 @@ use super::migrations::{self, migrates};
 use super::misspelt;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use knowledge::kafka::listener::Listener;
-use knowledge::kafka::voter;
-use model::links::initial;
-use model::{DeploymentRef, Resolved, Stack, Table};
+use kraftlint_knowledge::kafka::listener::Listener;
+use kraftlint_knowledge::kafka::voter;
+use kraftlint_model::links::initial;
+use kraftlint_model::{DeploymentRef, Resolved, Stack, Table};
 
 /// Something by which an entry finds a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]

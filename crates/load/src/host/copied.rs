@@ -5,12 +5,11 @@ use crate::shared::contents::Contents;
 use crate::shared::prelude::*;
 use crate::shared::walk::{Start, Walk};
 use crate::shared::{commands, dockerfiles, edited, standalone};
-use knowledge::image::dockerfile;
-use knowledge::image::dockerfile::Built;
-use knowledge::image::{self, Image};
-use knowledge::kafka::placeholder;
-use knowledge::script::Format;
-use reading::compose::Build;
+use kraftlint_knowledge::image::dockerfile::Built;
+use kraftlint_knowledge::image::{self, Image, dockerfile};
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_knowledge::script::Format;
+use kraftlint_reading::compose::Build;
 
 /// Finds property files that a Dockerfile near them copies: its base image then determines their Kafka release.
 pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {

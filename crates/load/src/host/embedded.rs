@@ -10,10 +10,10 @@ use crate::platform::kubernetes::objects::{Made, Objects};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use crate::shared::{owner, standalone, starts, template};
-use knowledge::script::{Edit, HereDocument, PossibleEdits, Reach, Shell};
-use model::Document;
-use reading::jinja::{self, Syntax};
-use reading::properties;
+use kraftlint_knowledge::script::{Edit, HereDocument, PossibleEdits, Reach, Shell};
+use kraftlint_model::Document;
+use kraftlint_reading::jinja::{self, Syntax};
+use kraftlint_reading::properties;
 
 /// A file without any of these has no configuration of a server.
 const SIGNS: [&str; 3] = ["process.roles", "controller.quorum.voters", "controller.listener.names"];

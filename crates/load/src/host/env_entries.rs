@@ -5,9 +5,9 @@ use std::cell::LazyCell;
 use crate::shared::examples::as_dotenv_example;
 use crate::shared::prelude::*;
 use crate::shared::setups::Setups;
-use knowledge::image::variable::has_prefix;
-use model::EnvEntry;
-use reading::dotenv;
+use kraftlint_knowledge::image::variable::has_prefix;
+use kraftlint_model::EnvEntry;
+use kraftlint_reading::dotenv;
 
 pub(super) fn add(reader: &Reader<'_>, model: &mut Model) {
     let folders = Vec::from_iter(model.deployments.iter().map(|deployment| deployment.folder.clone()));

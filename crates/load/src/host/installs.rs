@@ -4,10 +4,10 @@ use super::installed_sample;
 use crate::shared::prelude::*;
 use crate::shared::starts;
 use crate::shared::{commands, edited, owner, standalone};
-use knowledge::kafka::placeholder;
-use knowledge::script::{Disk, Edit, File, Format, PossibleEdits, ServerStart, Shell};
-use reading::compose::Problem;
-use reading::text::HOLE;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_knowledge::script::{Disk, Edit, File, Format, PossibleEdits, ServerStart, Shell};
+use kraftlint_reading::compose::Problem;
+use kraftlint_reading::text::HOLE;
 
 /// A property file as Kafka gets it.
 struct Config {

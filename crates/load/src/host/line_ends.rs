@@ -1,8 +1,8 @@
 //! Scripts saved with Windows line ends or encodings, and whether git will convert them.
 
 use crate::shared::prelude::*;
-use model::Saved;
-use reading::source::{File, Glob};
+use kraftlint_model::Saved;
+use kraftlint_reading::source::{File, Glob};
 
 /// How a shell script was saved, unless git converts its CRLF to LF.
 pub(super) fn saved(files: &dyn Files, source: &File) -> Option<Saved> {
@@ -56,7 +56,7 @@ fn attributes(files: &dyn Files, file: &str) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use reading::source::MemoryFiles;
+    use kraftlint_reading::source::MemoryFiles;
 
     /// Not a folder of test cases, because git would convert its files.
     #[test]

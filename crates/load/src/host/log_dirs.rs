@@ -4,8 +4,8 @@ use std::hash::Hash;
 
 use crate::shared::prelude::*;
 use crate::shared::standalone;
-use model::Meta;
-use reading::source::{self};
+use kraftlint_model::Meta;
+use kraftlint_reading::source;
 
 /// Gives each `meta.properties` to its node.
 pub(super) fn assign(reader: &Reader<'_>, model: &mut Model, mut metas: Vec<Meta>) {

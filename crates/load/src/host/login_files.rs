@@ -1,7 +1,7 @@
 //! Property files that only have a user and a password. People pass them to Kafka's tools by hand.
 
 use crate::shared::prelude::*;
-use knowledge::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::kafka::catalog::{self, Scope};
 
 pub(super) fn is_login(file: &Properties) -> bool {
     let get = |key: &str| file.properties.iter().rfind(|line| line.key.as_str() == key);

@@ -2,8 +2,8 @@
 
 use crate::shared::prelude::*;
 use crate::shared::{standalone, template};
-use model::Numbering;
-use reading::jinja::Syntax;
+use kraftlint_model::Numbering;
+use kraftlint_reading::jinja::Syntax;
 
 /// For the templates that were filled in without an inventory, where the node id stays unknown.
 pub(super) fn add_for_unlisted_hosts(reader: &mut Reader<'_>, model: &mut Model) {

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
 use crate::shared::rendered::HostScript;
-use knowledge::script::CreateTopic;
-use model::commands::Origin;
-use model::{Platform, Topic};
+use kraftlint_knowledge::script::CreateTopic;
+use kraftlint_model::commands::Origin;
+use kraftlint_model::{Platform, Topic};
 
 const TOOL: &str = "kafka-topics";
 

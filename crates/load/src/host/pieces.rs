@@ -2,8 +2,8 @@
 
 use crate::shared::prelude::*;
 use crate::shared::standalone;
-use knowledge::kafka::placeholder;
-use knowledge::script::HereDocument;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_knowledge::script::HereDocument;
 
 /// A text with the settings of a server.
 pub(super) struct Piece {

@@ -15,14 +15,12 @@ use crate::shared::rendered::ClientFile;
 use crate::shared::search::Search;
 use crate::shared::setups::{Reach, Setups};
 use crate::shared::standalone;
-use knowledge::kafka::mention;
-use knowledge::kafka::placeholder;
-use knowledge::neighbour::{Parser, SPRING, connect};
-use model::{ClientKind, Connector, Document, DocumentKind, given};
-use reading::jinja::ANY_LINES;
-use reading::properties;
-use reading::source::role_of;
-use reading::source::{self};
+use kraftlint_knowledge::kafka::{mention, placeholder};
+use kraftlint_knowledge::neighbour::{Parser, SPRING, connect};
+use kraftlint_model::{ClientKind, Connector, Document, DocumentKind, given};
+use kraftlint_reading::jinja::ANY_LINES;
+use kraftlint_reading::properties;
+use kraftlint_reading::source::{self, role_of};
 
 /// Reads every property file and adds to the model what it configures.
 pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {

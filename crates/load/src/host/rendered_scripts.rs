@@ -5,8 +5,8 @@ use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
 use crate::shared::rendered::HostScript;
 use crate::shared::tool_settings;
-use knowledge::script::Call;
-use model::{Runner, Tool, Topic};
+use kraftlint_knowledge::script::Call;
+use kraftlint_model::{Runner, Tool, Topic};
 
 pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, scripts: &[HostScript]) {
     for script in scripts {

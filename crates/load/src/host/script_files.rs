@@ -2,8 +2,8 @@
 
 use super::line_ends;
 use crate::shared::prelude::*;
-use knowledge::java;
-use model::{ScriptFile, Start};
+use kraftlint_knowledge::java;
+use kraftlint_model::{ScriptFile, Start};
 
 /// `starts`: its commands that start a known project.
 pub(super) fn read(reader: &Reader<'_>, file: FileId, starts: Vec<Start>, is_for_kafka: bool) -> ScriptFile {

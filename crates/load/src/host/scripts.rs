@@ -8,8 +8,8 @@ use crate::shared::commands::{Commands, ScriptFile};
 use crate::shared::known_starts;
 use crate::shared::prelude::*;
 use crate::shared::{cloud_init, pipelines};
-use knowledge::script::Shell;
-use model::{Stack, Topic};
+use kraftlint_knowledge::script::Shell;
+use kraftlint_model::{Stack, Topic};
 
 /// Reads every script and adds the topics that it creates to the model.
 pub(crate) fn scripts(
@@ -19,7 +19,7 @@ pub(crate) fn scripts(
     formats: Vec<ScriptFile>,
 ) -> Vec<ScriptFile> {
     let mut out = formats;
-    let mut starts: HashMap<FileId, Vec<model::Start>> = HashMap::default();
+    let mut starts: HashMap<FileId, Vec<kraftlint_model::Start>> = HashMap::default();
     for (file, _, start) in known_starts::find(reader, model) {
         starts.entry(file).or_default().push(start);
     }

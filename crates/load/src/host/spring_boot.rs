@@ -1,8 +1,8 @@
 //! The release of Kafka's client that comes with Spring Boot.
 
 use crate::shared::prelude::*;
-use knowledge::neighbour::library;
-use knowledge::version_number;
+use kraftlint_knowledge::neighbour::library;
+use kraftlint_knowledge::version_number;
 
 /// Releases of Spring Boot, and those of Kafka's client in them (`kafka.version` in spring-boot-dependencies).
 const CLIENTS_OF_BOOT: [((u32, u32), (u32, u32)); 9] = [

@@ -8,10 +8,10 @@ use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::standalone;
 use crate::shared::starts::{change, reads_variables};
-use knowledge::kafka::placeholder;
-use knowledge::script::{Edit, PossibleEdits, ServerStart};
-use model::{JaasFile, Table};
-use reading::text::{HOLE, Holes as _};
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_knowledge::script::{Edit, PossibleEdits, ServerStart};
+use kraftlint_model::{JaasFile, Table};
+use kraftlint_reading::text::{HOLE, Holes as _};
 
 /// Applies the commands in `scripts` to the nodes of property files.
 pub(crate) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[ScriptFile]) {

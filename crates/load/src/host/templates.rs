@@ -7,9 +7,9 @@ use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use crate::shared::setups::Setups;
 use crate::shared::{owner, signs, standalone, template};
-use model::Document;
-use reading::jinja::{self, Syntax};
-use reading::source::role_of;
+use kraftlint_model::Document;
+use kraftlint_reading::jinja::{self, Syntax};
+use kraftlint_reading::source::role_of;
 
 /// The modules of Ansible with which tasks add settings.
 const EDITORS: [&str; 4] = ["lineinfile", "blockinfile", "ini_file", "assemble:"];

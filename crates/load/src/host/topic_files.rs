@@ -2,8 +2,8 @@
 
 use crate::shared::owner::TOPIC_NAMES;
 use crate::shared::prelude::*;
-use knowledge::kafka::placeholder;
-use model::{Topic, TopicFile};
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_model::{Topic, TopicFile};
 
 const LIMIT: &str = "max.message.bytes";
 const NOTE: &str = "the settings of a topic";

@@ -6,9 +6,9 @@ use super::references::{Context, References};
 use crate::platform::kubernetes::objects::ChartInput;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::bitnami_chart;
-use model::inputs::{Content, Part, Parts, Takes};
-use model::subject::Subject;
+use kraftlint_knowledge::bitnami_chart;
+use kraftlint_model::inputs::{Content, Part, Parts, Takes};
+use kraftlint_model::subject::Subject;
 
 /// Those without a restart only reach other objects, or a StatefulSet outside its template. What they do to
 /// the settings, as the addresses of `externalAccess` do, is compared there.

@@ -5,13 +5,12 @@ use super::files::Opener;
 use super::service_hash;
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
-use knowledge::image::dockerfile;
-use model::BuildSource;
-use model::Platform;
-use model::inputs::{Content, Part, Parts, Takes};
-use model::subject::{Route, Subject};
-use reading::compose::Build;
-use reading::container::{FORM_OF, OtherOption, VARIABLES_FROM};
+use kraftlint_knowledge::image::dockerfile;
+use kraftlint_model::inputs::{Content, Part, Parts, Takes};
+use kraftlint_model::subject::{Route, Subject};
+use kraftlint_model::{BuildSource, Platform};
+use kraftlint_reading::compose::Build;
+use kraftlint_reading::container::{FORM_OF, OtherOption, VARIABLES_FROM};
 
 /// Source: `ServiceHash` in Compose's `pkg/compose/hash.go`.
 const OPTIONS: Exceptions = Exceptions {

@@ -2,9 +2,9 @@
 
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::inputs::{Content, DEFINITION, Part, Parts, Takes};
-use model::subject::Subject;
-use reading::wildcard;
+use kraftlint_model::inputs::{Content, DEFINITION, Part, Parts, Takes};
+use kraftlint_model::subject::Subject;
+use kraftlint_reading::wildcard;
 
 /// The keys that tell the items of a list apart, so that a new item does not rename the others.
 const NAMING_KEYS: [&str; 4] = ["mountPath", "name", "metadata.name", "id"];

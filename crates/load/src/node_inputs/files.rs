@@ -3,9 +3,9 @@
 use std::cell::{Cell, OnceCell, RefCell};
 
 use crate::shared::prelude::*;
-use model::inputs::{Content, File, Part, Parts, Takes};
-use model::subject::{Route, Subject};
-use reading::source::{Glob, ReadError};
+use kraftlint_model::inputs::{Content, File, Part, Parts, Takes};
+use kraftlint_model::subject::{Route, Subject};
+use kraftlint_reading::source::{Glob, ReadError};
 
 const MAX_FILES: usize = 2000;
 const TOO_MANY_FILES: &str = "it has more than 2000 files";
@@ -72,7 +72,11 @@ impl<'r> Opener<'r> {
         }
         let bytes = self.reader.files.read(name)?;
         self.bytes.set(self.bytes.get() + bytes.len());
-        Ok(File { name: name.to_owned(), id: None, content: reading::source::Content::decode(&bytes) })
+        Ok(File {
+            name: name.to_owned(),
+            id: None,
+            content: kraftlint_reading::source::Content::decode(&bytes),
+        })
     }
 
     fn folder(&self, folder: &str, place: Span, takes: Takes) -> Option<Part> {

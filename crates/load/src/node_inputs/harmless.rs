@@ -2,8 +2,8 @@
 
 use crate::shared::prelude::*;
 use crate::shared::resolved::BareCommand;
-use reading::compose::CommandLine;
-use reading::text::HOLE;
+use kraftlint_reading::compose::CommandLine;
+use kraftlint_reading::text::HOLE;
 
 /// The options of `up` whose value is a service. With them, it still starts all others.
 const NAMING_A_SERVICE: [&str; 4] = ["--attach", "--exit-code-from", "--no-attach", "--scale"];

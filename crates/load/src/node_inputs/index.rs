@@ -4,8 +4,8 @@ use super::fields;
 use crate::platform::kubernetes::objects::{Object, Objects};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::inputs::{Part, Parts, Takes};
-use model::subject::Subject;
+use kraftlint_model::inputs::{Part, Parts, Takes};
+use kraftlint_model::subject::Subject;
 
 /// An object, and where it is applied.
 #[derive(Clone, Copy)]

@@ -7,9 +7,9 @@ use super::{bitnami, operators, workload};
 use crate::platform::kubernetes::objects::Objects;
 use crate::platform::kubernetes::operators::release::{CONFLUENT, Installed};
 use crate::shared::prelude::*;
-use model::inputs::{Part, Parts, Takes};
-use model::subject::Subject;
-use model::{Member, Operator, StrimziCluster};
+use kraftlint_model::inputs::{Part, Parts, Takes};
+use kraftlint_model::subject::Subject;
+use kraftlint_model::{Member, Operator, StrimziCluster};
 
 pub(super) struct Kubernetes<'c> {
     cx: Context<'c, 'c>,

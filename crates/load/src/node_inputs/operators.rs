@@ -7,9 +7,9 @@ use super::index::{Applied, Index};
 use super::references::{Context, References};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::strimzi::CLUSTER_LABEL;
-use model::inputs::{Content, Part, Parts, Takes};
-use model::subject::Subject;
+use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
+use kraftlint_model::inputs::{Content, Part, Parts, Takes};
+use kraftlint_model::subject::Subject;
 
 /// For `spec.kafka` of a Kafka, and for the `spec` of a KafkaNodePool.
 const STRIMZI: Exceptions = Exceptions {

@@ -5,7 +5,7 @@
 use crate::platform::kubernetes::objects::Object;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use reading::size::Units;
+use kraftlint_reading::size::Units;
 
 /// The values that are the same as none: the end of the key above, the key, and the value.
 const DEFAULTS: &[(&str, &str, &str)] = &[

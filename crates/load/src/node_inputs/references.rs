@@ -7,9 +7,9 @@ use super::files::Opener;
 use super::index::{Applied, Index};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::kubernetes::decoded;
-use model::inputs::{Content, Part, Parts, Takes};
-use model::subject::{Route, Subject};
+use kraftlint_knowledge::kubernetes::decoded;
+use kraftlint_model::inputs::{Content, Part, Parts, Takes};
+use kraftlint_model::subject::{Route, Subject};
 
 /// Stands for all keys of an object.
 const ALL: &str = "";

@@ -4,9 +4,9 @@
 //! lists each change to them.
 
 use crate::shared::prelude::*;
-use reading::container::{MountKind, OtherOption, Port};
-use reading::duration;
-use reading::size::Units;
+use kraftlint_reading::container::{MountKind, OtherOption, Port};
+use kraftlint_reading::duration;
+use kraftlint_reading::size::Units;
 
 /// The values that are the same as none, with the end of the option's name.
 const DEFAULTS: [(&str, &str); 7] = [

@@ -7,8 +7,8 @@ use super::unrelated::{self, Unrelated};
 use crate::platform::kubernetes::kustomize::components;
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
-use model::Form;
-use model::inputs::File;
+use kraftlint_model::Form;
+use kraftlint_model::inputs::File;
 
 pub(super) fn files(opener: &Opener<'_>, model: &Model, objects: &Objects) -> HashMap<FileId, Vec<File>> {
     let sources = &opener.reader.sources;
@@ -73,7 +73,7 @@ fn of_overlay(opener: &Opener<'_>, objects: &Objects, unrelated: &Unrelated<'_>,
     for layer in layers {
         let kept = unrelated.kustomization(File::of(sources, layer));
         let text = kept.content.as_str().to_owned();
-        let mut names = named_in(&kept.name, &reading::comments::blank(&kept.name, &text));
+        let mut names = named_in(&kept.name, &kraftlint_reading::comments::blank(&kept.name, &text));
 
         // Its resources are read without it.
         let resources = objects.of(layer).iter().flat_map(|object| object.root.items("resources"));

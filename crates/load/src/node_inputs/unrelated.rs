@@ -6,8 +6,8 @@ use crate::platform::kubernetes::objects::{Object, Objects, is_kustomization};
 use crate::shared::prelude::*;
 use crate::shared::signs::{OPERATOR_KINDS, names_server};
 use crate::shared::value::Value;
-use model::Form;
-use model::inputs::File;
+use kraftlint_model::Form;
+use kraftlint_model::inputs::File;
 
 /// The kinds that only matter to a node if they have its name, or if it names them.
 const FOUND_BY_NAME: [&str; 6] =
@@ -84,7 +84,7 @@ impl<'u> Unrelated<'u> {
         // Another overlay may have added a prefix or a suffix.
         let may_be_renamed = self.servers.iter().any(|server| own.contains(server));
         let is_operator = name.contains("operator") || name.contains("strimzi");
-        knowledge::neighbour::of_image(name).is_some() || !(may_be_renamed || is_operator)
+        kraftlint_knowledge::neighbour::of_image(name).is_some() || !(may_be_renamed || is_operator)
     }
 
     /// A kustomization without its entries for other programs. Any other file stays as it is.

@@ -9,10 +9,10 @@ use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::{signs, standalone};
 use crate::unread;
-use knowledge::image::samples::is_sample;
-use reading::compose::Problem;
-use reading::properties;
-use reading::source::role_of;
+use kraftlint_knowledge::image::samples::is_sample;
+use kraftlint_reading::compose::Problem;
+use kraftlint_reading::properties;
+use kraftlint_reading::source::role_of;
 
 /// Prose, logs and data.
 const NOT_DEPLOYED: [&str; 14] = [
@@ -100,7 +100,8 @@ pub(super) fn followed(reader: &Reader<'_>, model: &Model) -> HashSet<FileId> {
         }));
     }
 
-    for deployment in model.deployments.iter().filter(|one| matches!(one.platform, model::Platform::Compose))
+    for deployment in
+        model.deployments.iter().filter(|one| matches!(one.platform, kraftlint_model::Platform::Compose))
     {
         files.extend(deployment.files.iter().chain(&deployment.env_files));
         for variable in deployment.processes.iter().flat_map(|process| &process.environment) {

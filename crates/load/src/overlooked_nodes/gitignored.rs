@@ -4,8 +4,8 @@ use super::written::SIGNS;
 use crate::discover::unusual_names::is_worth_a_look;
 use crate::shared::prelude::*;
 use crate::shared::signs::{self, Line, OPERATOR_KINDS};
-use reading::compose::Problem;
-use reading::source::{may_be_tracked, role_of};
+use kraftlint_reading::compose::Problem;
+use kraftlint_reading::source::{may_be_tracked, role_of};
 
 /// Names each of the `skipped` files that may be a node, and was not read for another reason.
 pub(crate) fn report(reader: &mut Reader<'_>, skipped: &[String]) {

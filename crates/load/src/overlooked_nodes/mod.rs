@@ -18,9 +18,9 @@ use crate::shared::prelude::*;
 use crate::unread;
 use checked::Identities;
 use formatters::Formatters;
-use knowledge::image;
-use model::Phase;
-use model::selection::{Obstacle, Overlooked};
+use kraftlint_knowledge::image;
+use kraftlint_model::Phase;
+use kraftlint_model::selection::{Obstacle, Overlooked};
 pub(crate) use unfollowed::note_windows_scripts;
 use written::{Entry, SIGNS, Written};
 

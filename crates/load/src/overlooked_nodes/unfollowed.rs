@@ -1,9 +1,9 @@
 //! Files that change or format a node, but that no reader has applied to it.
 
 use crate::shared::prelude::*;
-use model::Platform;
-use model::file_note::FileNote;
-use model::selection::{Obstacle, Overlooked};
+use kraftlint_model::Platform;
+use kraftlint_model::file_note::FileNote;
+use kraftlint_model::selection::{Obstacle, Overlooked};
 
 const TOOL: &str = "kafka-storage";
 

@@ -6,7 +6,7 @@ use std::ops::Range;
 use crate::shared::identity::{Key, addresses};
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use reading::text::HOLE;
+use kraftlint_reading::text::HOLE;
 
 /// A text without any of these sets neither roles nor voters. `kafka_process_roles` is only a variable for a template.
 pub(super) const SIGNS: [&str; 4] =

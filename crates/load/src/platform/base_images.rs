@@ -3,8 +3,8 @@
 use super::builds::{Builds, ByFolder, own_images};
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
-use knowledge::image::dockerfile;
-use reading::compose::Build;
+use kraftlint_knowledge::image::dockerfile;
+use kraftlint_reading::compose::Build;
 
 pub(crate) fn collect(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
     let mut found = Vec::new();

@@ -1,7 +1,7 @@
 //! What it costs to read one description many times: for each pod of a set, or for each host.
 
 use crate::shared::prelude::*;
-use reading::budget::{Budget, Limit};
+use kraftlint_reading::budget::{Budget, Limit};
 
 /// So few copies are always read. Their cost grows with the input, and no large project beside them can use
 /// up their budget.

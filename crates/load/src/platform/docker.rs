@@ -4,9 +4,10 @@
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use model::BuildSource;
-use model::{Endpoint, EndpointKind, Instance, Networking, Parsed, Phase, Platform, Workload};
-use reading::compose::{Attachment, Project, Service};
+use kraftlint_model::{
+    BuildSource, Endpoint, EndpointKind, Instance, Networking, Parsed, Phase, Platform, Workload,
+};
+use kraftlint_reading::compose::{Attachment, Project, Service};
 
 pub(crate) fn deployment(platform: Platform, project: Project) -> Deployment {
     let Project {

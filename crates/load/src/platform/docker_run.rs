@@ -10,15 +10,15 @@ use crate::shared::reader::has_any;
 use crate::shared::resolved::stays_in_folder;
 use crate::shared::routines::Routine;
 use crate::shared::{cloud_init, pipelines};
-use knowledge::neighbour::variables::{is_servers_option, names_servers};
-use knowledge::script::{DockerRun, Shell};
-use knowledge::{image, neighbour};
+use kraftlint_knowledge::neighbour::variables::{is_servers_option, names_servers};
+use kraftlint_knowledge::script::{DockerRun, Shell};
+use kraftlint_knowledge::{image, neighbour};
+use kraftlint_model::Platform;
+use kraftlint_reading::compose::{self, Attachment, Network, Project, Service, Volume};
+use kraftlint_reading::container::{OtherOption, Words, env_file_option};
+use kraftlint_reading::source::without_mark;
+use kraftlint_reading::text::HOLE;
 use memchr::memmem;
-use model::Platform;
-use reading::compose::{self, Attachment, Network, Project, Service, Volume};
-use reading::container::{OtherOption, Words, env_file_option};
-use reading::source::without_mark;
-use reading::text::HOLE;
 
 /// The network of containers that name none.
 const DEFAULT: &str = "bridge";

@@ -5,10 +5,10 @@ use super::job::{network, variable};
 use crate::shared::prelude::*;
 use crate::shared::references::{with_variables, without_references};
 use crate::shared::yaml_fields::{at, items, words};
-use knowledge::image::variable::is_for_image;
-use knowledge::neighbour::variables::names_servers;
-use reading::compose::Service;
-use reading::yaml::{NodeId, Plain};
+use kraftlint_knowledge::image::variable::is_for_image;
+use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_reading::compose::Service;
+use kraftlint_reading::yaml::{NodeId, Plain};
 
 /// Mappings at the top of a file that are not jobs.
 const KEYWORDS: [&str; 6] = ["cache", "default", "image", "include", "variables", "workflow"];

@@ -3,7 +3,7 @@
 
 use crate::shared::owner;
 use crate::shared::prelude::*;
-use reading::text::HOLE;
+use kraftlint_reading::text::HOLE;
 
 /// Nearly every setup has these, so such an end says nothing.
 const USUAL_ENDS: [&str; 3] = ["config", "conf", "server.properties"];

@@ -1,7 +1,7 @@
 //! What the jobs of GitHub and GitLab have in common.
 
 use crate::shared::prelude::*;
-use reading::compose::Attachment;
+use kraftlint_reading::compose::Attachment;
 
 /// The network of the services of a job.
 pub(super) const NETWORK: &str = "job";

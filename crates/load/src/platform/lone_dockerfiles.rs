@@ -4,8 +4,8 @@
 use super::docker;
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
-use model::Platform;
-use reading::compose::{Build, Project, Service};
+use kraftlint_model::Platform;
+use kraftlint_reading::compose::{Build, Project, Service};
 
 /// A Dockerfile without any of these configures no server.
 const SIGNS: [&str; 3] = ["kafka-server-start", "PROCESS_ROLES", "server.properties"];

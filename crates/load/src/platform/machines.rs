@@ -6,12 +6,12 @@ use super::copies;
 use crate::shared::delivery::Delivery;
 use crate::shared::prelude::*;
 use crate::shared::rendered::Rendered;
-use knowledge::kafka::jaas;
-use model::Document;
-use model::firewall::Firewall;
-use model::handlers::Outcome;
-use model::stage::Selection;
-use reading::compose::Project;
+use kraftlint_knowledge::kafka::jaas;
+use kraftlint_model::Document;
+use kraftlint_model::firewall::Firewall;
+use kraftlint_model::handlers::Outcome;
+use kraftlint_model::stage::Selection;
+use kraftlint_reading::compose::Project;
 
 #[derive(Default)]
 pub(crate) struct Machines {
@@ -82,8 +82,10 @@ impl Machines {
                     .iter()
                     .find(|variable| variable.name.as_str().ends_with("PROCESS_ROLES"));
                 let has_file = || process.mounts.iter().any(is_property_file);
-                let is_server =
-                    || process.variable_names().any(knowledge::image::variable::names_server) || has_file();
+                let is_server = || {
+                    process.variable_names().any(kraftlint_knowledge::image::variable::names_server)
+                        || has_file()
+                };
                 roles
                     .and_then(|roles| roles.value.as_ref())
                     .map(Text::as_str)

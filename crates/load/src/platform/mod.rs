@@ -22,8 +22,8 @@ use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
 use ansible::Applied;
+use kraftlint_reading::source::role_of;
 use kubernetes::Manifests;
-use reading::source::role_of;
 
 /// What the platforms have found.
 pub(crate) struct Platforms {
@@ -91,7 +91,7 @@ fn note(reader: &mut Reader<'_>, file: FileId, what: &str) {
     };
     reader.log.note(source.name(), true, what);
     reader.log.comments.extend(comments);
-    reader.log.comments.extend(reading::comments::template::find(file, source));
+    reader.log.comments.extend(kraftlint_reading::comments::template::find(file, source));
 }
 
 /// Adds the images that no deployment builds and no node may run, and returns the number of the first one. `named`: the Dockerfiles that the

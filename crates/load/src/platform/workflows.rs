@@ -6,11 +6,11 @@ use super::{docker, gitlab};
 use crate::shared::prelude::*;
 use crate::shared::references::without_references;
 use crate::shared::yaml_fields::{at, items};
-use knowledge::image;
-use knowledge::neighbour::variables::names_servers;
-use model::{Platform, STEPS};
-use reading::compose::{self, Network, Project, Service};
-use reading::yaml::NodeId;
+use kraftlint_knowledge::image;
+use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_model::{Platform, STEPS};
+use kraftlint_reading::compose::{self, Network, Project, Service};
+use kraftlint_reading::yaml::NodeId;
 
 pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Deployment> {
     let mut out = Vec::new();

@@ -12,11 +12,11 @@ mod sites;
 use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
 use crate::shared::transfers::Transfer;
-use model::launch::Launch;
-use model::project_name::{NameSource, ProjectName, Site, WorkingDirectory};
-use model::{Clusters, DeploymentRef};
-use reading::compose::{Start, is_default_file, name_from_folder};
-use reading::text::{HOLE, fits};
+use kraftlint_model::launch::Launch;
+use kraftlint_model::project_name::{NameSource, ProjectName, Site, WorkingDirectory};
+use kraftlint_model::{Clusters, DeploymentRef};
+use kraftlint_reading::compose::{Start, is_default_file, name_from_folder};
+use kraftlint_reading::text::{HOLE, fits};
 use scripts::{CallOnHost, Scripts};
 
 /// What stands in place of the variables with git-crypt, Git LFS and Ansible Vault.
@@ -187,7 +187,7 @@ impl Project<'_, '_> {
             || reader.options.compose.env.iter().any(|(name, _)| name == PROJECT_NAME)
             || env_files
                 .iter()
-                .any(|file| reading::compose::names_project(reader.sources.file(*file).content()))
+                .any(|file| kraftlint_reading::compose::names_project(reader.sources.file(*file).content()))
             || files.iter().any(has_key)
     }
 

@@ -6,11 +6,11 @@ use super::scripts::{CallOnHost, Scripts};
 use crate::shared::prelude::*;
 use crate::shared::resolved::path_on_host;
 use crate::shared::transfers::Transfer;
-use model::project_name::Site;
-use model::{ClusterRef, Clusters, DeploymentRef, Platform};
-use reading::budget::Budget;
-use reading::compose::is_default_file;
-use reading::text::{HOLE, fits};
+use kraftlint_model::project_name::Site;
+use kraftlint_model::{ClusterRef, Clusters, DeploymentRef, Platform};
+use kraftlint_reading::budget::Budget;
+use kraftlint_reading::compose::is_default_file;
+use kraftlint_reading::text::{HOLE, fits};
 
 /// It stands for all names that Compose finds by itself.
 const DEFAULT_FILE: &str = "compose.yaml";

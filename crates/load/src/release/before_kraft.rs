@@ -1,8 +1,8 @@
 //! Releases before 2.8 have no KRaft mode. They ignore its keys, and start with ZooKeeper.
 
 use crate::shared::prelude::*;
-use knowledge::kafka::version::Named;
-use model::Evidence;
+use kraftlint_knowledge::kafka::version::Named;
+use kraftlint_model::Evidence;
 
 /// How the keys of KRaft mode begin.
 const OF_KRAFT: [&str; 5] =

@@ -1,8 +1,8 @@
 //! Downloads of Kafka in scripts and Dockerfiles.
 
 use crate::shared::prelude::*;
-use knowledge::kafka::mention::{self, Mention};
-use model::Download;
+use kraftlint_knowledge::kafka::mention::{self, Mention};
+use kraftlint_model::Download;
 
 /// They only have the newest releases.
 const SERVERS: [&str; 3] =

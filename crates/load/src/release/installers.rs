@@ -3,7 +3,7 @@
 use super::scripts::{self, comes_after_migration};
 use super::settings;
 use crate::shared::prelude::*;
-use model::{Clusters, Evidence};
+use kraftlint_model::{Clusters, Evidence};
 
 /// Gives that release to the nodes on hosts for which nothing nearer names one.
 pub(crate) fn share_from_installers(sources: &Sources, model: &mut Model, clusters: &Clusters) {

@@ -18,9 +18,9 @@ mod unpacked;
 use crate::shared::prelude::*;
 pub(crate) use downloads::downloads;
 pub(crate) use installers::share_from_installers;
-use knowledge::kafka::mention::{self, Mention};
-use knowledge::kafka::version::{Named, with_kraft};
-use model::{Clusters, Evidence, Table, Witness};
+use kraftlint_knowledge::kafka::mention::{self, Mention};
+use kraftlint_knowledge::kafka::version::{Named, with_kraft};
+use kraftlint_model::{Clusters, Evidence, Table, Witness};
 use scripts::Scripts;
 use unpacked::Unpacked;
 

@@ -1,8 +1,8 @@
 //! The releases named in scripts and systemd units, for nodes with files near them.
 
 use crate::shared::prelude::*;
-use knowledge::kafka::mention;
-use model::{Evidence, Witness};
+use kraftlint_knowledge::kafka::mention;
+use kraftlint_model::{Evidence, Witness};
 
 /// The releases named in scripts, by folder: the script's own, the one above it, and the next one.
 #[derive(Debug, Default)]
@@ -39,7 +39,7 @@ impl Scripts {
 }
 
 /// The releases that one script names. A rendered unit only speaks for its own host, so it names none.
-pub(super) fn named_by(sources: &Sources, script: &model::ScriptFile) -> Option<Evidence> {
+pub(super) fn named_by(sources: &Sources, script: &kraftlint_model::ScriptFile) -> Option<Evidence> {
     if sources.file(script.file).rendering().is_some() {
         return None;
     }

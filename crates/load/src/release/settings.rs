@@ -3,13 +3,13 @@
 
 use super::is_kraft;
 use crate::shared::prelude::*;
-use knowledge::kafka::accepted_values::{Verdict, accepts};
-use knowledge::kafka::catalog::{self, ChangeKind, Scope, Type};
-use knowledge::kafka::mention;
-use knowledge::kafka::storage_tool::{self, Kind, Server, Setting as Answer};
-use knowledge::kafka::version::{Named, with_kraft};
-use knowledge::script::Format;
-use model::{Evidence, Witness};
+use kraftlint_knowledge::kafka::accepted_values::{Verdict, accepts};
+use kraftlint_knowledge::kafka::catalog::{self, ChangeKind, Scope, Type};
+use kraftlint_knowledge::kafka::mention;
+use kraftlint_knowledge::kafka::storage_tool::{self, Kind, Server, Setting as Answer};
+use kraftlint_knowledge::kafka::version::{Named, with_kraft};
+use kraftlint_knowledge::script::Format;
+use kraftlint_model::{Evidence, Witness};
 
 /// Keeps only the releases that know the node's keys, and the releases and classes named in their values.
 pub(super) fn narrow(node: &mut Node) {

@@ -1,7 +1,7 @@
 //! The release of a client's file that a tool reads in a container: that of the container's image.
 
 use crate::shared::prelude::*;
-use knowledge::image;
+use kraftlint_knowledge::image;
 
 pub(super) fn weigh(reader: &Reader<'_>, model: &mut Model) {
     let mut releases: HashMap<FileId, VersionSet> = HashMap::default();

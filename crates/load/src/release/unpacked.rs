@@ -1,8 +1,8 @@
 //! The release of a Kafka that is unpacked among the files, by the name of its jar: `libs/kafka_2.13-3.8.1.jar`.
 
 use crate::shared::prelude::*;
-use knowledge::kafka::mention;
-use model::{Evidence, Witness};
+use kraftlint_knowledge::kafka::mention;
+use kraftlint_model::{Evidence, Witness};
 
 /// The releases, by the folder that has `libs` and `config`.
 #[derive(Debug)]

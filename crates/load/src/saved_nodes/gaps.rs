@@ -2,8 +2,8 @@
 
 use super::{Covers, Homes};
 use crate::shared::prelude::*;
-use model::{Form, Unread};
-use reading::compose::Problem;
+use kraftlint_model::{Form, Unread};
+use kraftlint_reading::compose::Problem;
 
 impl Homes {
     /// Runs when all gaps are known.

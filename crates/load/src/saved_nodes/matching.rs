@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use super::saved::Saved;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use knowledge::kafka::cluster_id::IdValue;
-use knowledge::kafka::voter;
-use model::Platform;
+use kraftlint_knowledge::kafka::cluster_id::IdValue;
+use kraftlint_knowledge::kafka::voter;
+use kraftlint_model::Platform;
 
 /// For each of the `saved` nodes, the one of `nodes` that it is. No node is given twice.
 pub(super) fn find(model: &Model, nodes: &[NodeRef], saved: &[Saved]) -> Vec<Option<NodeRef>> {

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use crate::shared::owner::{self, Owner};
 use crate::shared::prelude::*;
 use crate::shared::standalone;
-use knowledge::secret::is_secret_key;
-use model::Meta;
-use reading::compose::Problem;
+use kraftlint_knowledge::secret::is_secret_key;
+use kraftlint_model::Meta;
+use kraftlint_reading::compose::Problem;
 
 pub(super) const NO_NODE: &str =
     "no node has the name of this folder, or this node.id; save its server.properties, too";

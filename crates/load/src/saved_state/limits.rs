@@ -1,7 +1,7 @@
 //! The message size limits that topics inherit in the cluster that runs.
 
-use model::Node;
-use reading::state::State;
+use kraftlint_model::Node;
+use kraftlint_reading::state::State;
 
 const KEY: &str = "message.max.bytes";
 

@@ -10,12 +10,12 @@ mod secrets;
 
 use std::sync::Arc;
 
-use model::Loaded;
-use model::change::{Side, compare};
-use model::file_note::FileNote;
-use model::state::{Owner, SavedState};
-use reading::source::{FileId, Sources, StateFolder};
-use reading::state::{self, State};
+use kraftlint_model::Loaded;
+use kraftlint_model::change::{Side, compare};
+use kraftlint_model::file_note::FileNote;
+use kraftlint_model::state::{Owner, SavedState};
+use kraftlint_reading::source::{FileId, Sources, StateFolder};
+use kraftlint_reading::state::{self, State};
 
 /// `earlier` is the revision that runs, if there are two. It has been given the same `folders`.
 pub(crate) fn add(loaded: &mut Loaded, folders: &[StateFolder], root_name: &str, earlier: Option<Side<'_>>) {

@@ -4,12 +4,12 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use crate::shared::prelude::*;
-use knowledge::kafka::cluster_id::IdValue;
-use model::Cluster;
-use model::change::Side;
-use model::stage::Stage;
-use model::state::{Owner, address_of};
-use reading::state::{State, Value};
+use kraftlint_knowledge::kafka::cluster_id::IdValue;
+use kraftlint_model::Cluster;
+use kraftlint_model::change::Side;
+use kraftlint_model::stage::Stage;
+use kraftlint_model::state::{Owner, address_of};
+use kraftlint_reading::state::{State, Value};
 
 /// What tells one cluster from another. A set is empty if it is not known.
 #[derive(Default)]

@@ -1,8 +1,8 @@
 //! Kafka prints what a config provider has filled in for an ordinary key, and that may be a secret.
 
 use crate::shared::prelude::*;
-use knowledge::kafka::synonyms;
-use reading::state::{Broker, State, Value};
+use kraftlint_knowledge::kafka::synonyms;
+use kraftlint_reading::state::{Broker, State, Value};
 
 /// What the files say about the values of all nodes.
 #[derive(Default)]
@@ -53,6 +53,7 @@ fn is_harmless(value: &Value, written: &Written<'_>) -> bool {
 
 /// One name for the keys whose entries repeat each other's values.
 fn family(key: &str) -> &str {
-    let plain = knowledge::kafka::catalog::strip_listener_prefix(key).map_or(key, |(_, plain)| plain);
+    let plain =
+        kraftlint_knowledge::kafka::catalog::strip_listener_prefix(key).map_or(key, |(_, plain)| plain);
     synonyms::of(plain).and_then(|(group, _)| group.first()).map_or(plain, |(first, _)| first)
 }

@@ -4,9 +4,9 @@ use super::servers::Server;
 use super::templates::is_named_like_example;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use knowledge::kafka::cluster_id::{IdSource, IdValue};
-use model::quorum;
-use model::selection::Contradiction;
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
+use kraftlint_model::quorum;
+use kraftlint_model::selection::Contradiction;
 
 /// Their values are compared as they are written.
 const PLAIN_KEYS: [&str; 4] =

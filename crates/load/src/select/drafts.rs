@@ -8,7 +8,7 @@ use super::references;
 use super::servers::Server;
 use crate::shared::likeness::{self, Address, advertised};
 use crate::shared::prelude::*;
-use model::DeploymentRef;
+use kraftlint_model::DeploymentRef;
 
 /// A file is compared with this many containers that have its id, and as many that have its address.
 const MOST_COMPARED: usize = 16;

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::servers::Server;
 use crate::shared::likeness::{self, Address};
 use crate::shared::prelude::*;
-use model::{DeploymentRef, Platform};
+use kraftlint_model::{DeploymentRef, Platform};
 
 /// A file is compared with this many projects that have one of its voters.
 const MOST_COMPARED: usize = 16;

@@ -3,9 +3,9 @@
 use super::servers::Server;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
-use model::Platform;
-use reading::comments;
-use reading::source::role_of;
+use kraftlint_model::Platform;
+use kraftlint_reading::comments;
+use kraftlint_reading::source::role_of;
 
 const START: &str = "kafka-server-start";
 
@@ -42,7 +42,7 @@ pub(super) fn find<'s>(
     }
 
     let setups: HashSet<&str> = model.nodes.iter().flat_map(|node| path::upwards(&node.folder)).collect();
-    let setup = |user| by_name::home(model::folders::setup(user, |folder| setups.contains(folder)));
+    let setup = |user| by_name::home(kraftlint_model::folders::setup(user, |folder| setups.contains(folder)));
     let named: HashSet<_> = named.into_iter().map(|(user, name)| (setup(user), name)).collect();
 
     let mut used = HashSet::default();

@@ -4,7 +4,7 @@ use super::servers::{Server, Servers, Verdict, is_declared, missing_voters};
 use crate::discover::Found;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use knowledge::image::samples::{is_sample, is_sample_with_own_data, of_client};
+use kraftlint_knowledge::image::samples::{is_sample, is_sample_with_own_data, of_client};
 
 pub(super) const UNUSED: &str = "one of Kafka's samples, which nothing uses";
 

@@ -6,12 +6,12 @@ use crate::discover::Found;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::{likeness, owner, signs, standalone};
-use knowledge::image::variable::without_prefix;
-use model::quorum::Address;
-use model::selection::Contradiction;
-use reading::budget::{Budget, beyond};
-use reading::compose::{self, Service};
-use reading::source::role_of;
+use kraftlint_knowledge::image::variable::without_prefix;
+use kraftlint_model::quorum::Address;
+use kraftlint_model::selection::Contradiction;
+use kraftlint_reading::budget::{Budget, beyond};
+use kraftlint_reading::compose::{self, Service};
+use kraftlint_reading::source::role_of;
 
 /// The steps for comparing two files.
 const COMPARISON: usize = 20;

@@ -6,8 +6,8 @@ use super::references;
 use super::servers::{Server, Verdict};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use knowledge::kafka::placeholder;
-use reading::words::is_listed;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_reading::words::is_listed;
 
 /// The words with which a name says that its file does not run.
 const FOR_EXAMPLES: &str =

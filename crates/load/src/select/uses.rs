@@ -6,7 +6,7 @@ use super::servers::Servers;
 use crate::discover::Found;
 use crate::shared::likeness::shared_end;
 use crate::shared::prelude::*;
-use reading::text::HOLE;
+use kraftlint_reading::text::HOLE;
 
 /// The positions of the server files with each name, in order.
 type ByName = HashMap<String, Vec<usize>>;

@@ -4,7 +4,7 @@
 use super::servers::{Server, Servers, Suspicion, Verdict, is_at, missing_voters};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use reading::compose;
+use kraftlint_reading::compose;
 
 pub(super) fn decide(servers: &mut Servers) {
     let mut by_id: HashMap<_, Vec<usize>> = HashMap::default();

@@ -1,9 +1,9 @@
 //! Lists of initial controllers whose directory ids are drawn each time that the command runs.
 
 use crate::shared::prelude::*;
-use knowledge::kafka::storage_tool;
-use knowledge::script::Format;
-use model::scripted::DrawnDirectories;
+use kraftlint_knowledge::kafka::storage_tool;
+use kraftlint_knowledge::script::Format;
+use kraftlint_model::scripted::DrawnDirectories;
 
 pub(crate) fn find(sources: &Sources, model: &mut Model) {
     let found = model.nodes.iter().filter_map(|node| Some((node.at, drawn(sources, model, node)?)));

@@ -1,7 +1,7 @@
 //! Whether a script draws one cluster id for all nodes, or a new one for each.
 
 use crate::shared::prelude::*;
-use knowledge::script::{ClusterId, Format};
+use kraftlint_knowledge::script::{ClusterId, Format};
 
 /// A format command, in one round of its loop or one call of its function.
 pub(super) struct Run<'r> {

@@ -11,10 +11,10 @@ use super::nearby::is_named_in;
 use super::reach::{self, Reach};
 use crate::shared::pipelines;
 use crate::shared::prelude::*;
-use knowledge::script::Format;
-use model::scripted::DrawnId;
-use model::{Cluster, Clusters};
-use reading::text::Holes as _;
+use kraftlint_knowledge::script::Format;
+use kraftlint_model::scripted::DrawnId;
+use kraftlint_model::{Cluster, Clusters};
+use kraftlint_reading::text::Holes as _;
 
 /// Gives each node the only command that may format it, and the id that is drawn for it alone.
 pub(crate) fn share(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters) {

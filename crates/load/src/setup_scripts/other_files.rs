@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use super::reach::{self, Reach};
 use crate::shared::prelude::*;
-use model::{OtherFile, ScriptFile};
-use reading::text::Holes as _;
+use kraftlint_model::{OtherFile, ScriptFile};
+use kraftlint_reading::text::Holes as _;
 
 const ZOOKEEPER_SAMPLE: &str = "config/server.properties";
 const KRAFT_SAMPLE: &str = "config/kraft/server.properties";

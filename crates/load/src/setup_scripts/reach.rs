@@ -6,8 +6,8 @@ use super::nearby::{Nearby, is_named_in};
 use crate::shared::likeness::shared_end;
 use crate::shared::pipelines;
 use crate::shared::prelude::*;
-use model::Stack;
-use reading::text::HOLE;
+use kraftlint_model::Stack;
+use kraftlint_reading::text::HOLE;
 
 /// The steps for comparing a script with one node.
 pub(super) const PER_NODE: usize = 10;

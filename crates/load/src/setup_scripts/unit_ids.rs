@@ -5,9 +5,9 @@
 
 use crate::shared::commands::{id_variable, id_with_value};
 use crate::shared::prelude::*;
-use knowledge::kafka::cluster_id::{ClusterId, IdValue};
-use knowledge::kafka::placeholder;
-use model::{Cluster, Clusters};
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdValue};
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_model::{Cluster, Clusters};
 
 /// Gives each node the id in its host's file. One unit may be for all nodes of a cluster.
 pub(crate) fn fill_in(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters) {

@@ -1,8 +1,8 @@
 //! Finds `host:port` in any text: a variable, a command, a file with settings, or code.
 
-use knowledge::kafka::address;
-use reading::comments;
-use reading::text::{Slice, Text};
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::comments;
+use kraftlint_reading::text::{Slice, Text};
 
 /// Every `host:port` in a text.
 pub(crate) fn addresses(text: Slice<'_>) -> impl Iterator<Item = Slice<'_>> {
@@ -63,8 +63,8 @@ pub(crate) fn is_local(value: &Text) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use reading::source::{FileId, Span};
-    use reading::text::{Encoding, Text};
+    use kraftlint_reading::source::{FileId, Span};
+    use kraftlint_reading::text::{Encoding, Text};
 
     #[test]
     fn finds_addresses() {

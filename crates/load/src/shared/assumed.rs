@@ -1,8 +1,8 @@
 //! Where platforms have assumed which files a node gets. The nodes come later, and with them the doubts.
 
-use model::ProcessRef;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Span};
+use kraftlint_model::ProcessRef;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{FileId, Span};
 
 #[derive(Default)]
 pub(crate) struct Assumed {

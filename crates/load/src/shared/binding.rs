@@ -1,10 +1,10 @@
 //! How Spring reads keys and values: brackets in keys, lists with an index, and the numbers and switches of YAML 1.1.
 
 use super::program::Entry;
-use knowledge::neighbour::variables::without_index;
-use reading::hash::HashMap;
-use reading::text::Text;
-use reading::yaml::{NodeId, Style, Tree};
+use kraftlint_knowledge::neighbour::variables::without_index;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::text::Text;
+use kraftlint_reading::yaml::{NodeId, Style, Tree};
 
 /// With `a.b.c` for `a[b.c]`, and one list `a` for `a[0]` and `a[1]`.
 pub(crate) fn keys(entries: Vec<Entry>) -> Vec<Entry> {

@@ -5,8 +5,8 @@
 
 use std::cell::OnceCell;
 
-use reading::compose::Build;
-use reading::source::{Files, Kind, path};
+use kraftlint_reading::compose::Build;
+use kraftlint_reading::source::{Files, Kind, path};
 use regex::Regex;
 
 const WILDCARDS: [char; 5] = ['*', '?', '[', ']', '\\'];

@@ -3,7 +3,7 @@
 use super::reader::Reader;
 use super::yaml_fields::{at, items};
 use crate::shared::prelude::*;
-use reading::yaml::Kind;
+use kraftlint_reading::yaml::Kind;
 
 /// The script that cloud-init makes of `runcmd`, if the file contains `word`.
 pub(crate) fn commands(reader: &Reader<'_>, file: FileId, word: &str) -> Option<Text> {

@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
-use knowledge::script::Script;
-use reading::source::{FileId, Span};
+use kraftlint_knowledge::script::Script;
+use kraftlint_reading::source::{FileId, Span};
 
 /// A script without any of these has none, so it is not parsed.
 pub(super) const PROSE: [&str; 4] = ["echo", "printf", "cat ", "#"];

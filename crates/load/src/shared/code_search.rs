@@ -5,9 +5,9 @@ use std::sync::LazyLock;
 use super::limit_names::has_limit;
 use super::prelude::*;
 use super::reader::{Searched, has_any};
+use kraftlint_reading::comments;
+use kraftlint_reading::source::Content;
 use memchr::memmem::Finder;
-use reading::comments;
-use reading::source::Content;
 
 /// Two libraries for Go do not have Kafka in their names.
 const OF_CLIENTS: [&str; 3] = ["kafka", "sarama", "franz-go"];

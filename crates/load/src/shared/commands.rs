@@ -1,12 +1,12 @@
 //! Sorts the commands of a script or a container by what they do.
 
-use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use knowledge::script::{
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::script::{
     self, Call, CreateTopic, DockerRun, Edit, Format, Request, ScramUser, Script, ServerStart,
 };
-use model::JaasFile;
-use reading::source::{Sources, Span};
-use reading::text::{Slice, Text};
+use kraftlint_model::JaasFile;
+use kraftlint_reading::source::{Sources, Span};
+use kraftlint_reading::text::{Slice, Text};
 
 /// The commands that matter for a cluster.
 #[derive(Debug, Default)]

@@ -10,14 +10,14 @@ use super::resolved::variables::{Loader, Value, Variables};
 use super::resolved::{self, Folder, ResolvedCommand};
 use super::routines::{PROJECT_NAME, Purpose, Routine, Shell};
 use super::transfers::{self, Transfer};
-use knowledge::script::{self, Input, Word};
-use model::commands::Origin;
-use reading::budget::Budget;
-use reading::by_name;
-use reading::compose::{self, Basis, CommandLine};
-use reading::hash::HashMap;
-use reading::source::{Sources, Span, path};
-use reading::text::{HOLE, Holes as _, Text};
+use kraftlint_knowledge::script::{self, Input, Word};
+use kraftlint_model::commands::Origin;
+use kraftlint_reading::budget::Budget;
+use kraftlint_reading::by_name;
+use kraftlint_reading::compose::{self, Basis, CommandLine};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{Sources, Span, path};
+use kraftlint_reading::text::{HOLE, Holes as _, Text};
 
 /// A routine, and what it does.
 pub(crate) struct RoutineCalls {

@@ -2,8 +2,8 @@
 
 use super::build_context::BuildContext;
 use super::prelude::*;
-use model::storage::mounts::{is_at_or_below, provider};
-use reading::text::HOLE;
+use kraftlint_model::storage::mounts::{is_at_or_below, provider};
+use kraftlint_reading::text::HOLE;
 
 /// The files that the user adds to an image.
 #[derive(Clone, Copy)]

@@ -2,8 +2,8 @@
 
 use super::contents::Contents;
 use super::prelude::*;
-use knowledge::script::{Disk, FolderCopy, may_hold_settings};
-use reading::text::Holes as _;
+use kraftlint_knowledge::script::{Disk, FolderCopy, may_hold_settings};
+use kraftlint_reading::text::Holes as _;
 
 /// Each is compared with those before it. After more, all files are unknown.
 const MAX_COPIES: usize = 256;

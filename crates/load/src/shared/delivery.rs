@@ -2,10 +2,10 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
-use model::inputs::Takes;
-use model::subject::Subject;
-use reading::source::{FileId, Span};
-use reading::text::Text;
+use kraftlint_model::inputs::Takes;
+use kraftlint_model::subject::Subject;
+use kraftlint_reading::source::{FileId, Span};
+use kraftlint_reading::text::Text;
 
 /// One round of a task, or all variables of cp-ansible for one node.
 pub(crate) struct Delivery {

@@ -1,6 +1,6 @@
 //! Finds the comments for kraftlint in a file that no parser reads, such as a template.
 
-use reading::source::{FileId, MARK, Sources, Span};
+use kraftlint_reading::source::{FileId, MARK, Sources, Span};
 
 /// Each from its `#` to the end of its line.
 pub(crate) fn directives(sources: &Sources, file: FileId) -> Vec<Span> {

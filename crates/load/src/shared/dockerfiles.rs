@@ -2,8 +2,8 @@
 
 use super::reader::Reader;
 use crate::shared::prelude::*;
-use knowledge::image::dockerfile::{self, Built};
-use reading::compose::Build;
+use kraftlint_knowledge::image::dockerfile::{self, Built};
+use kraftlint_reading::compose::Build;
 
 /// The image that `build` describes, and the Dockerfile if it is a separate file.
 pub(crate) fn read(reader: &mut Reader<'_>, build: &Build) -> Option<(Built, Option<FileId>)> {

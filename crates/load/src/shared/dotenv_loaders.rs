@@ -4,8 +4,8 @@
 
 use super::prelude::*;
 use super::reader::has_any;
-use reading::comments;
-use reading::source::is_makefile;
+use kraftlint_reading::comments;
+use kraftlint_reading::source::is_makefile;
 
 /// The ways to load an env file that the parsers for shell and make follow.
 const PLAIN_LOADS: [&str; 3] = ["source ", ". ", "include "];

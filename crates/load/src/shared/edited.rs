@@ -2,16 +2,16 @@
 
 use super::reader::Reader;
 use super::standalone;
-use knowledge::image;
-use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
-use knowledge::kafka::version::VersionSet;
-use knowledge::kafka::{mention, placeholder};
-use knowledge::script::{File, Uncertainty, is_template};
-use model::Node;
-use reading::gap::{Gap, GapCause};
-use reading::properties::{self, Properties, Property};
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_knowledge::image;
+use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_knowledge::kafka::{mention, placeholder};
+use kraftlint_knowledge::script::{File, Uncertainty, is_template};
+use kraftlint_model::Node;
+use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_reading::properties::{self, Properties, Property};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// Kafka's sample file at `path`. It is in none of the user's files, so all of it is shown at `place`.
 pub(crate) fn sample(path: &str, versions: VersionSet, place: Span) -> Option<Text> {

@@ -2,7 +2,7 @@
 
 use super::prelude::*;
 use super::references::is_in_name;
-use reading::comments;
+use kraftlint_reading::comments;
 
 /// The programs that write to a file among their arguments.
 const WRITING: [&str; 7] = ["cp ", "install ", "ln ", "mv ", "perl ", "sed -", "tee "];

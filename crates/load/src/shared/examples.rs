@@ -1,10 +1,10 @@
 //! Files that are committed in place of one that each user creates.
 
 use super::reader::Reader;
-use model::{Deployment, Platform};
-use reading::by_name;
-use reading::compose::{DotenvExample, Problem};
-use reading::source::{FileId, Files, Kind, path};
+use kraftlint_model::{Deployment, Platform};
+use kraftlint_reading::by_name;
+use kraftlint_reading::compose::{DotenvExample, Problem};
+use kraftlint_reading::source::{FileId, Files, Kind, path};
 
 /// A file beside `file` with a similar name, which is meant to be copied: `.env.example` for `.env`.
 pub(crate) fn example_of(files: &dyn Files, file: &str) -> Option<String> {

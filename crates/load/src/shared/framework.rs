@@ -10,9 +10,9 @@ use super::names::Names;
 use super::program::{self, Entry, Inside};
 use super::reader::Reader;
 use crate::shared::prelude::*;
-use knowledge::neighbour::variables::names_servers;
-use knowledge::neighbour::{self, Parser, Program, application};
-use reading::yaml::{Kind, NodeId};
+use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::{self, Parser, Program, application};
+use kraftlint_reading::yaml::{Kind, NodeId};
 
 /// What the configuration file of an application sets for one profile, or for all.
 pub(crate) struct Application {

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
-use reading::source::Content;
+use kraftlint_reading::source::Content;
 
 /// The names of such files among those that were looked at.
 #[derive(Default)]

@@ -5,8 +5,8 @@ use super::env_writers::WrittenVariables;
 use super::pipelines;
 use super::prelude::*;
 use super::resolved::is_on_host;
-use model::commands::Origin;
-use model::{DeploymentRef, Platform, Start};
+use kraftlint_model::commands::Origin;
+use kraftlint_model::{DeploymentRef, Platform, Start};
 
 const PROFILES: &str = "COMPOSE_PROFILES";
 

@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use super::prelude::*;
-use knowledge::kafka::placeholder;
-use reading::text::HOLE;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_reading::text::HOLE;
 
 /// What leads a node to the others: its controllers, or ZooKeeper.
 pub(crate) fn coordinator(node: &Node) -> Option<&str> {

@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::LazyLock;
 
 use crate::shared::prelude::*;
-use knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::bare;
 use memchr::memmem::Finder;
 
 /// Java and Python clients use this name, and so do many web servers.

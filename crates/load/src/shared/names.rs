@@ -1,8 +1,8 @@
 //! The names of nodes and clients: their paths below the root.
 
-use model::Model;
-use reading::by_name;
-use reading::source::path;
+use kraftlint_model::Model;
+use kraftlint_reading::by_name;
+use kraftlint_reading::source::path;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Names<'a> {

@@ -1,13 +1,13 @@
 //! Which program a property file is for: a server, a client, a topic, another known program, or none. The keys in it
 //! decide; its name only matters if they are ambiguous.
 
-use knowledge::kafka::catalog::{self, Scope};
-use knowledge::neighbour::variables::names_servers;
-use knowledge::neighbour::{self, Program, application};
-use model::ClientKind;
-use reading::by_name;
-use reading::properties::Properties;
-use reading::source::path;
+use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::{self, Program, application};
+use kraftlint_model::ClientKind;
+use kraftlint_reading::by_name;
+use kraftlint_reading::properties::Properties;
+use kraftlint_reading::source::path;
 
 /// The program that a property file is for.
 #[derive(Debug, Clone, Copy)]

@@ -16,9 +16,9 @@ use super::env_writers::WrittenVariables;
 use super::prelude::*;
 use super::references::variables_in;
 use super::resolved::variables::Value;
-use model::doubts::{About, Doubt};
-use reading::compose::{Basis, Start};
-use reading::dotenv;
+use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_reading::compose::{Basis, Start};
+use kraftlint_reading::dotenv;
 
 /// A `${NAME…}` in a compose file.
 pub(crate) struct Usage {

@@ -1,18 +1,18 @@
 //! What nearly every reader needs.
 
 pub(crate) use super::reader::Reader;
-pub(crate) use knowledge::kafka::address;
-pub(crate) use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
-pub(crate) use knowledge::kafka::version::VersionSet;
-pub(crate) use knowledge::script::{self, Command, Script};
-pub(crate) use model::{Client, Deployment, Model, Neighbour, Node, NodeRef, Process, ProcessRef};
-pub(crate) use reading::by_name;
-pub(crate) use reading::container::{Mount, MountSource, Variable};
-pub(crate) use reading::gap::{Gap, GapCause};
-pub(crate) use reading::hash::{HashMap, HashSet};
-pub(crate) use reading::properties::Properties;
-pub(crate) use reading::sort::{Groups, Order as _, distinct};
-pub(crate) use reading::source::{Candidate, FileId, Files, Kind, Role, Sources, Span, path};
-pub(crate) use reading::text::{Slice, Text};
-pub(crate) use reading::words::{contains_any, ends_with_any, starts_with_any};
-pub(crate) use reading::yaml::Tree;
+pub(crate) use kraftlint_knowledge::kafka::address;
+pub(crate) use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+pub(crate) use kraftlint_knowledge::kafka::version::VersionSet;
+pub(crate) use kraftlint_knowledge::script::{self, Command, Script};
+pub(crate) use kraftlint_model::{Client, Deployment, Model, Neighbour, Node, NodeRef, Process, ProcessRef};
+pub(crate) use kraftlint_reading::by_name;
+pub(crate) use kraftlint_reading::container::{Mount, MountSource, Variable};
+pub(crate) use kraftlint_reading::gap::{Gap, GapCause};
+pub(crate) use kraftlint_reading::hash::{HashMap, HashSet};
+pub(crate) use kraftlint_reading::properties::Properties;
+pub(crate) use kraftlint_reading::sort::{Groups, Order as _, distinct};
+pub(crate) use kraftlint_reading::source::{Candidate, FileId, Files, Kind, Role, Sources, Span, path};
+pub(crate) use kraftlint_reading::text::{Slice, Text};
+pub(crate) use kraftlint_reading::words::{contains_any, ends_with_any, starts_with_any};
+pub(crate) use kraftlint_reading::yaml::Tree;

@@ -1,17 +1,17 @@
 //! What the file or the variables of a program say about the Kafka clients inside it. The facts about programs are in
-//! [`knowledge::neighbour`].
+//! [`kraftlint_knowledge::neighbour`].
 
-use knowledge::kafka::catalog::Scope;
-use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
-use knowledge::neighbour::clients::{ClientSetting, Clients};
-use knowledge::neighbour::variables::{bare, names_servers};
-use knowledge::neighbour::{self, Program, application};
-use model::{ClientKind, Neighbour};
-use reading::properties::{Properties, Property};
-use reading::sort::Order as _;
-use reading::source::{FileId, Span};
-use reading::text::Text;
-use reading::words::contains_any;
+use kraftlint_knowledge::kafka::catalog::Scope;
+use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use kraftlint_knowledge::neighbour::clients::{ClientSetting, Clients};
+use kraftlint_knowledge::neighbour::variables::{bare, names_servers};
+use kraftlint_knowledge::neighbour::{self, Program, application};
+use kraftlint_model::{ClientKind, Neighbour};
+use kraftlint_reading::properties::{Properties, Property};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{FileId, Span};
+use kraftlint_reading::text::Text;
+use kraftlint_reading::words::contains_any;
 
 /// A setting as in the file; in YAML, with the keys on its path joined by dots.
 #[derive(Debug, Clone)]

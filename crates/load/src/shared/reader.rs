@@ -14,21 +14,20 @@ use super::names::Names;
 use super::rendered::Rendered;
 use super::routines::{self, Routine};
 use crate::options::{Local, Options};
-use knowledge::image::dockerfile;
-use knowledge::kafka::mention;
-use knowledge::kafka::version::Named;
-use knowledge::script::{self, DropIns, Script};
+use kraftlint_knowledge::image::dockerfile;
+use kraftlint_knowledge::kafka::mention;
+use kraftlint_knowledge::kafka::version::Named;
+use kraftlint_knowledge::script::{self, DropIns, Script};
+use kraftlint_model::commands::Origin;
+use kraftlint_model::{Node, Process, homes};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::properties::{self, Properties};
+use kraftlint_reading::source::{Content, FileId, Files, ReadError, Role, Sources, Span, path, role_of};
+use kraftlint_reading::text::{Encoding, Text};
+use kraftlint_reading::words::Triples;
+use kraftlint_reading::yaml::{self, Tree};
+use kraftlint_reading::{by_name, comments};
 use memchr::memmem;
-use model::commands::Origin;
-use model::{Node, Process, homes};
-use reading::by_name;
-use reading::comments;
-use reading::hash::{HashMap, HashSet};
-use reading::properties::{self, Properties};
-use reading::source::{Content, FileId, Files, ReadError, Role, Sources, Span, path, role_of};
-use reading::text::{Encoding, Text};
-use reading::words::Triples;
-use reading::yaml::{self, Tree};
 
 /// The files of a run, and what the user has said about them.
 pub(crate) struct Reader<'a> {

@@ -1,6 +1,6 @@
 //! References in a value that another program replaces, such as `$(NAME)` in a pod.
 
-use reading::text::{Text, Use};
+use kraftlint_reading::text::{Text, Use};
 
 /// Values that refer to each other could grow without end.
 const LONGEST: usize = 1024;

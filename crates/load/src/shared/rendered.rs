@@ -1,9 +1,9 @@
 //! The files for clients and tools that were filled in for a host. They are read like those on disk.
 
-use reading::gap::Gap;
-use reading::hash::HashMap;
-use reading::source::{FileId, Span};
-use reading::text::Text;
+use kraftlint_reading::gap::Gap;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{FileId, Span};
+use kraftlint_reading::text::Text;
 
 /// The configuration of a client or a program.
 pub(crate) struct ClientFile {

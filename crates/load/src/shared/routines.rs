@@ -7,13 +7,13 @@ use std::sync::Arc;
 use super::references::without_tags;
 use super::yaml_fields::{at, nodes_below};
 use super::yaml_parts::{is_command, pairs};
-use knowledge::script::{self, Command, Script, makefile};
-use model::commands::Origin;
-use reading::hash::HashMap;
-use reading::source::{FileId, Sources, Span, path};
-use reading::text::{HOLE, Text};
-use reading::words::contains_any;
-use reading::yaml::{Kind, NodeId, Tree};
+use kraftlint_knowledge::script::{self, Command, Script, makefile};
+use kraftlint_model::commands::Origin;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{FileId, Sources, Span, path};
+use kraftlint_reading::text::{HOLE, Text};
+use kraftlint_reading::words::contains_any;
+use kraftlint_reading::yaml::{Kind, NodeId, Tree};
 
 pub(crate) const PROJECT_NAME: &str = "COMPOSE_PROJECT_NAME";
 

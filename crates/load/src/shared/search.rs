@@ -4,8 +4,8 @@ use std::cell::{OnceCell, RefCell};
 
 use super::prelude::*;
 use super::yaml_parts;
+use kraftlint_reading::source::role_of;
 use memchr::memmem;
-use reading::source::role_of;
 
 /// The model and its files.
 pub(crate) struct Search<'a> {

@@ -3,9 +3,9 @@
 use crate::shared::framework;
 use crate::shared::prelude::*;
 use crate::shared::program::{Entry, in_file};
-use reading::source::Content;
-use reading::text::Encoding;
-use reading::{fluent_bit, logstash, toml, yaml};
+use kraftlint_reading::source::Content;
+use kraftlint_reading::text::Encoding;
+use kraftlint_reading::{fluent_bit, logstash, toml, yaml};
 
 /// Is the file in YAML, by its name?
 pub(crate) fn is_yaml(name: &str) -> bool {

@@ -2,10 +2,10 @@
 //!
 //! A file's *setup* is the nearest folder above it that has nodes below it. The file says nothing about other nodes.
 
-use model::folders;
-use reading::by_name;
-use reading::hash::HashSet;
-use reading::source::path;
+use kraftlint_model::folders;
+use kraftlint_reading::by_name;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::path;
 
 /// The folders that have one of the things in question, in them or below.
 pub(crate) struct Setups(HashSet<String>);

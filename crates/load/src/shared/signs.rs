@@ -3,13 +3,13 @@
 use std::ops::Range;
 use std::sync::LazyLock;
 
+use kraftlint_reading::source::without_mark;
 use memchr::memmem::{self, Finder};
-use reading::source::without_mark;
 
 use super::reader::has_any;
-use knowledge::image::variable::prefixes;
-use knowledge::kafka::mention;
-use knowledge::neighbour::variables::is_message_size_limit;
+use kraftlint_knowledge::image::variable::prefixes;
+use kraftlint_knowledge::kafka::mention;
+use kraftlint_knowledge::neighbour::variables::is_message_size_limit;
 
 /// Settings that only a server has.
 const KEYS: [&str; 8] = [

@@ -5,15 +5,15 @@ use std::sync::Arc;
 
 use super::program::Inside;
 use super::reader::Reader;
-use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
-use knowledge::kafka::version::VersionSet;
-use knowledge::kafka::{placeholder, provider};
-use model::{Client, ClientKind, Host, Meta, Node, Stack};
-use reading::gap::{Gap, GapCause};
-use reading::properties::Properties;
-use reading::source::{FileId, Span, path};
-use reading::text::Text;
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_knowledge::kafka::{placeholder, provider};
+use kraftlint_model::{Client, ClientKind, Host, Meta, Node, Stack};
+use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_reading::properties::Properties;
+use kraftlint_reading::source::{FileId, Span, path};
+use kraftlint_reading::text::Text;
 
 /// The settings of a file, each with the `value` that its text stands for.
 pub(crate) fn settings(properties: &Properties, value: impl Fn(&Text) -> Text) -> KafkaSettings {

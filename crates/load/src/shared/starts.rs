@@ -1,7 +1,7 @@
 //! What the commands that start a server change in its settings.
 
 use super::prelude::*;
-use knowledge::script::ServerStart;
+use kraftlint_knowledge::script::ServerStart;
 
 /// Applies the overrides with which a node is started. If they differ between commands, the value is unknown.
 pub(crate) fn change(node: &mut Node, starts: &[&ServerStart]) {

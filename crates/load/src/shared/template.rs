@@ -1,10 +1,10 @@
 //! What a template of a property file says for certain.
 
-use reading::hash::HashSet;
-use reading::jinja::{self, Syntax};
-use reading::properties::{self, Properties};
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::jinja::{self, Syntax};
+use kraftlint_reading::properties::{self, Properties};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// The properties that every host gets, and whether there are no others. One that a condition may set again is unknown.
 pub(crate) fn certain(template: &Text, syntax: Syntax) -> (Properties, bool) {

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use super::reader::Reader;
 use super::standalone;
 use crate::shared::prelude::*;
-use knowledge::kafka::placeholder;
-use knowledge::script::Call;
-use reading::properties;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_knowledge::script::Call;
+use kraftlint_reading::properties;
 
 /// The settings in the `text` of such a file, if all of its keys are known.
 pub(crate) fn read(reader: &mut Reader<'_>, text: &Text) -> Option<Arc<KafkaSettings>> {

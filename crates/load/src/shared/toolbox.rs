@@ -1,7 +1,7 @@
 //! Services with an image of Kafka that are only there for `docker compose run`, which replaces their command.
 
 use crate::shared::prelude::*;
-use knowledge::image::Facts;
+use kraftlint_knowledge::image::Facts;
 
 /// Is a service without the settings of a server such a toolbox? `up` does not start it, and nobody expects a broker there.
 pub(crate) fn is_toolbox(deployment: &Deployment, process: &Process, image: &Facts) -> bool {

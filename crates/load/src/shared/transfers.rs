@@ -1,7 +1,7 @@
 //! What a command copies to a host.
 
 use super::resolved::{ResolvedCommand, is_on_host, path_on_host};
-use reading::source::{FileId, path};
+use kraftlint_reading::source::{FileId, path};
 
 /// One source of `rsync`, `scp` or `cp`.
 pub(crate) struct Transfer {

@@ -1,11 +1,11 @@
 //! A YAML or JSON value that owns its parts. Each scalar knows its own place, so the parts may come from different files.
 
-use knowledge::kafka::mention::says_kafka;
-use knowledge::schema::{self, Type};
-use reading::container::Words;
-use reading::source::Span;
-use reading::text::Text;
-use reading::yaml::{Kind, NodeId, Plain, Style, Tree};
+use kraftlint_knowledge::kafka::mention::says_kafka;
+use kraftlint_knowledge::schema::{self, Type};
+use kraftlint_reading::container::Words;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
+use kraftlint_reading::yaml::{Kind, NodeId, Plain, Style, Tree};
 
 /// Anything that is nested deeper is unknown.
 const MAX_DEPTH: usize = 64;

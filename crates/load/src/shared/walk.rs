@@ -23,10 +23,10 @@ use super::contents::Contents;
 use super::copied_folders::{CopiedFolders, Source};
 use super::edited;
 use super::prelude::*;
-use knowledge::image::dockerfile::{self, Built};
-use knowledge::image::scripts::mentions_entrypoint;
-use knowledge::script::{Disk, Launch, OwnProgram, ScriptFiles, Shell};
-use model::started::{Called, Started, WholeStart};
+use kraftlint_knowledge::image::dockerfile::{self, Built};
+use kraftlint_knowledge::image::scripts::mentions_entrypoint;
+use kraftlint_knowledge::script::{Disk, Launch, OwnProgram, ScriptFiles, Shell};
+use kraftlint_model::started::{Called, Started, WholeStart};
 
 /// What a container starts with.
 pub(crate) struct Start<'c> {
@@ -269,7 +269,8 @@ impl ScriptFiles for Walk<'_, '_> {
     }
 
     fn may_have_file(&self, name: &str) -> bool {
-        self.contents.may_have(&self.contents.whole_path(name)) && !name.contains(reading::text::HOLE)
+        self.contents.may_have(&self.contents.whole_path(name))
+            && !name.contains(kraftlint_reading::text::HOLE)
     }
 
     fn sh_may_be_dash(&self) -> bool {

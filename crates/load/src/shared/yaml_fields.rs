@@ -1,8 +1,8 @@
 //! Reads the fields of a YAML document: by their path, as a list, or as texts.
 
-use reading::container::Words;
-use reading::text::Text;
-use reading::yaml::{Kind, NodeId, Tree};
+use kraftlint_reading::container::Words;
+use kraftlint_reading::text::Text;
+use kraftlint_reading::yaml::{Kind, NodeId, Tree};
 
 /// The value at a path of keys.
 pub(crate) fn at(tree: &Tree, from: NodeId, keys: &[&str]) -> Option<NodeId> {

@@ -1,11 +1,11 @@
 //! The parts of any YAML file that can change a deployment: commands, variables and settings, but no prose.
 
 use super::yaml_fields::at;
-use knowledge::kafka::mention::says_kafka;
-use reading::by_name;
-use reading::sort::Order as _;
-use reading::source::{Span, path};
-use reading::yaml::{Kind, NodeId, Problem, Tree};
+use kraftlint_knowledge::kafka::mention::says_kafka;
+use kraftlint_reading::by_name;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{Span, path};
+use kraftlint_reading::yaml::{Kind, NodeId, Problem, Tree};
 
 /// The keys of commands in containers, pipelines, playbooks and task runners.
 const COMMANDS: [&str; 17] = [

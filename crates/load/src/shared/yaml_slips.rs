@@ -2,8 +2,8 @@
 
 use super::prelude::*;
 use super::yaml_fields;
-use model::slip::{Mistake, Slip};
-use reading::yaml::{Kind, NodeId, Problem};
+use kraftlint_model::slip::{Mistake, Slip};
+use kraftlint_reading::yaml::{Kind, NodeId, Problem};
 
 /// The keys that replace an earlier one of their mapping.
 pub(crate) fn repeated_keys(tree: &Tree) -> Vec<Slip> {

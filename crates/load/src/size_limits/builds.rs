@@ -4,9 +4,9 @@
 use std::cell::LazyCell;
 
 use crate::shared::prelude::*;
-use knowledge::image::reference::Reference;
-use reading::compose::Build;
-use reading::text::HOLE;
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_reading::compose::Build;
+use kraftlint_reading::text::HOLE;
 
 pub(super) struct Builds<'m> {
     model: &'m Model,

@@ -4,8 +4,8 @@ use crate::shared::addresses::{addresses, host_and_port};
 use crate::shared::limit_names::{is_in_name, words};
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use knowledge::neighbour::topic_keys::{TopicKey, is_topic_name};
-use knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::topic_keys::{TopicKey, is_topic_name};
+use kraftlint_knowledge::neighbour::variables::bare;
 
 pub(super) const KAFKA: [&str; 5] = ["kafka", "sarama", "franzgo", "kgo", "kcat"];
 

@@ -4,7 +4,7 @@ use crate::shared::code_search;
 use crate::shared::limit_names::has_limit;
 use crate::shared::prelude::*;
 use crate::unread::open_where;
-use reading::source::role_of;
+use kraftlint_reading::source::role_of;
 
 /// Opens the files with a limit that no other phase has needed.
 pub(super) fn open(reader: &mut Reader<'_>, model: &Model) {

@@ -8,8 +8,8 @@ use super::outline::Outline;
 use super::owner::{IGNORED_IN_CONNECTOR, Owner};
 use crate::shared::limit_names::{Name, has_limit};
 use crate::shared::prelude::*;
-use knowledge::neighbour::connect;
-use model::{ClusterRef, Clusters};
+use kraftlint_knowledge::neighbour::connect;
+use kraftlint_model::{ClusterRef, Clusters};
 
 type Line = (FileId, usize);
 

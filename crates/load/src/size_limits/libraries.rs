@@ -8,9 +8,9 @@ use super::outline::Outline;
 use super::owner::Owner;
 use crate::shared::limit_names::Name;
 use crate::shared::prelude::*;
-use knowledge::neighbour::variables::bare;
-use model::size_limits::ForeignKey;
-use reading::comments;
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_model::size_limits::ForeignKey;
+use kraftlint_reading::comments;
 
 struct Library {
     name: &'static str,

@@ -6,7 +6,7 @@ use super::clues::Clues;
 use super::owner::Owner;
 use crate::shared::limit_names::{self, Name};
 use crate::shared::prelude::*;
-use knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::bare;
 
 pub(super) const KEY: &str = "max.request.size";
 

@@ -12,8 +12,8 @@ use super::value::{self, Value};
 use crate::shared::limit_names::{self, Name};
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use knowledge::neighbour::connect;
-use knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::connect;
+use kraftlint_knowledge::neighbour::variables::bare;
 
 /// The names of limits in each file that has any, in the order of the paths.
 pub(super) fn names_by_file(reader: &Reader<'_>, model: &Model) -> Vec<(FileId, Vec<Name>)> {

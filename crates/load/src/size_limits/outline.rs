@@ -8,7 +8,7 @@ use super::clues::Clues;
 use super::constants::Constants;
 use crate::shared::limit_names::is_in_name;
 use crate::shared::prelude::*;
-use knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::bare;
 
 /// Words that are further away in a line say nothing about a name.
 const NEAR: usize = 200;

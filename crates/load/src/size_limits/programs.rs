@@ -11,10 +11,10 @@ use super::mention::{KEY, Mention};
 use super::outline::Outline;
 use super::spring::profiles_of_container;
 use crate::shared::prelude::*;
-use knowledge::neighbour::variables::bare;
-use model::size_limits::Unsure;
-use model::{ClusterRef, DeploymentRef};
-use reading::comments;
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_model::size_limits::Unsure;
+use kraftlint_model::{ClusterRef, DeploymentRef};
+use kraftlint_reading::comments;
 
 pub(super) struct Program {
     pub(super) name: String,

@@ -5,7 +5,7 @@ use super::mention::{KEY, Mention, Size};
 use super::owner::Owner;
 use crate::shared::limit_names::{Name, REQUEST};
 use crate::shared::prelude::*;
-use knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::bare;
 
 pub(super) struct References<'m> {
     model: &'m Model,

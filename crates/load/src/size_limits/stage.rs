@@ -17,12 +17,12 @@ use super::topics;
 use crate::group::assign::beside;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use model::doubts::{self, About, Doubt};
-use model::size_limits::{
+use kraftlint_model::doubts::{self, About, Doubt};
+use kraftlint_model::size_limits::{
     DefaultProducer, ForeignKey, LikelyProducer, LikelyTopic, LimitUse, NearbyLimits, Reach, SizeLimits,
     Unsure,
 };
-use model::{ClusterRef, Clusters, LooseLimit};
+use kraftlint_model::{ClusterRef, Clusters, LooseLimit};
 
 #[derive(Default)]
 struct Found {

@@ -9,9 +9,9 @@ use crate::group::assign::declared::Declared;
 use crate::group::assign::unproven::Unproven;
 use crate::group::assign::{advertises_localhost, has_own_machine, is_behind_service};
 use crate::shared::prelude::*;
-use knowledge::kafka::hosted;
-use model::size_limits::{Reach, Unsure};
-use model::{ClusterRef, Clusters, Platform, Table, cluster_of};
+use kraftlint_knowledge::kafka::hosted;
+use kraftlint_model::size_limits::{Reach, Unsure};
+use kraftlint_model::{ClusterRef, Clusters, Platform, Table, cluster_of};
 
 /// With more clusters near it, a program is only compared with those that it names. That keeps the time linear.
 const MOST_CLUSTERS: usize = 32;

@@ -3,7 +3,7 @@
 use super::constants::Constants;
 use crate::shared::limit_names::is_in_name;
 use crate::shared::prelude::*;
-use knowledge::neighbour::topic_keys::is_topic_name;
+use kraftlint_knowledge::neighbour::topic_keys::is_topic_name;
 
 /// Calls whose first argument is the topic of a message.
 const SENDING: [&str; 6] =

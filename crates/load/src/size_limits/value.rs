@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::constants::Constants;
 use crate::shared::limit_names::{self, Name, is_in_name};
-use reading::words::{contains_any, ends_with_any, starts_with_any};
+use kraftlint_reading::words::{contains_any, ends_with_any, starts_with_any};
 
 /// A longer value is unknown. This also bounds the depth of its brackets.
 const LONGEST: usize = 240;

@@ -9,9 +9,9 @@ use crate::shared::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::resolved::sourced::SourcedFiles;
 use collector::Collector;
-use model::start_environment::StartEnvironment;
-use model::{DeploymentRef, Platform};
-use reading::compose::{Basis, Start};
+use kraftlint_model::start_environment::StartEnvironment;
+use kraftlint_model::{DeploymentRef, Platform};
+use kraftlint_reading::compose::{Basis, Start};
 use routes::Routes;
 use uses::Uses;
 

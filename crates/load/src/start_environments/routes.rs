@@ -3,7 +3,7 @@
 use crate::shared::compose_calls::{Action, Callee, ComposeCall, Handover, RoutineCalls};
 use crate::shared::prelude::*;
 use crate::shared::routines::Routine;
-use reading::source::is_makefile;
+use kraftlint_reading::source::is_makefile;
 
 /// The calls of Compose and of other routines, by what they lead to.
 #[derive(Default)]

@@ -5,7 +5,7 @@
 use super::folder::{DataFile, leads_through_data};
 use crate::shared::code_search;
 use crate::shared::prelude::*;
-use reading::comments;
+use kraftlint_reading::comments;
 
 /// The paths as they are written, without what leads to them: `../testdata/` is `testdata`.
 pub(super) struct Started(HashSet<String>);

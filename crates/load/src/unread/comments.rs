@@ -2,9 +2,9 @@
 
 use crate::shared::directives::directives;
 use crate::shared::prelude::*;
-use reading::comments::{directive, template};
-use reading::compose::Problem;
-use reading::source::role_of;
+use kraftlint_reading::comments::{directive, template};
+use kraftlint_reading::compose::Problem;
+use kraftlint_reading::source::role_of;
 
 /// Adds the comments for kraftlint in the files with a gap, unless a reader has found those already.
 pub(crate) fn add(reader: &mut Reader<'_>, model: &Model) {

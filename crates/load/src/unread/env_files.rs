@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use super::{open_where, signs};
 use crate::shared::prelude::*;
-use knowledge::image::variable::has_prefix;
-use model::{Form, Unread};
+use kraftlint_knowledge::image::variable::has_prefix;
+use kraftlint_model::{Form, Unread};
 
 /// Those with a variable for a node, or for one of the `others`.
 pub(super) fn find(

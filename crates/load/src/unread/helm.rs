@@ -7,8 +7,8 @@ use crate::platform::kubernetes::charts::{Chart, Charts};
 use crate::shared::prelude::*;
 use crate::shared::signs::{self, names_server};
 use crate::shared::yaml_fields::at;
-use model::{Form, Unread};
-use reading::yaml::NodeId;
+use kraftlint_model::{Form, Unread};
+use kraftlint_reading::yaml::NodeId;
 
 /// Values that only a chart for Kafka has (bitnami/charts `kafka`, 22 to 32).
 const OWN_VALUES: [&[&str]; 14] = [

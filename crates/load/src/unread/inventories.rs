@@ -3,7 +3,7 @@
 use crate::platform::ansible::inventories::FOLDERS;
 use crate::shared::prelude::*;
 use crate::shared::signs::{self, says_kafka};
-use model::{Form, Unread};
+use kraftlint_model::{Form, Unread};
 
 /// An inventory counts if it says Kafka, or if one of `files` near it is a Jinja template with the settings of a server.
 pub(super) fn find(reader: &Reader<'_>, inventories: &[Span], files: &[FileId]) -> Vec<Unread> {

@@ -6,8 +6,8 @@ use crate::platform::kubernetes::objects::{Object, Objects, SyntaxError, is_kust
 use crate::shared::prelude::*;
 use crate::shared::signs::{self, names_server, says_kafka};
 use crate::shared::value::Value;
-use model::{Form, Unread};
-use reading::source::File;
+use kraftlint_model::{Form, Unread};
+use kraftlint_reading::source::File;
 
 pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects, charts: &Charts) -> Vec<Unread> {
     let clusters = || model.strimzi().flat_map(|strimzi| &strimzi.clusters).map(|cluster| &cluster.name);

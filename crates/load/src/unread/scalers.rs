@@ -3,7 +3,7 @@
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::addresses::host_and_port;
 use crate::shared::prelude::*;
-use model::{Form, Unread};
+use kraftlint_model::{Form, Unread};
 
 /// The scalers for which that namespace matters, because their broker advertises a short name.
 pub(super) fn scalers_sent_to_short_names(

@@ -1,9 +1,9 @@
 //! Which listener answers at a port of a node. Clients, voters, tools and probes all end here.
 
 use crate::{Model, Node, Through};
-use knowledge::kafka::address::{is_loopback, is_wildcard};
-use knowledge::kafka::listener::Listener;
-use reading::text::Slice;
+use kraftlint_knowledge::kafka::address::{is_loopback, is_wildcard};
+use kraftlint_knowledge::kafka::listener::Listener;
+use kraftlint_reading::text::Slice;
 
 /// A listener of a node that answers.
 #[derive(Debug, Clone, Copy)]

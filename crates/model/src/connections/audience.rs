@@ -2,8 +2,8 @@
 
 use super::{Connection, Place};
 use crate::{AdvertisedListener, Cluster, Model, Networking, Node, Resolved};
-use knowledge::kafka::address;
-use reading::hash::HashMap;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::hash::HashMap;
 
 /// The users of a listener that are farthest away.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

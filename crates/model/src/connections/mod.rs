@@ -13,15 +13,14 @@ mod ways_in;
 
 use crate::table::BootstrapRef;
 use crate::{Client, Cluster, Link, Model, Neighbour, Node, ProcessRef, Runner, Tool};
-use knowledge::kafka::address;
-use knowledge::kafka::listener::Listener;
-use knowledge::kafka::voter;
-use knowledge::neighbour::Scheme;
-use knowledge::neighbour::login::{Credentials, Login};
-use knowledge::script::Call;
-use reading::hash::{HashMap, HashSet};
-use reading::source::Span;
-use reading::text::{Slice, Text};
+use kraftlint_knowledge::kafka::listener::Listener;
+use kraftlint_knowledge::kafka::{address, voter};
+use kraftlint_knowledge::neighbour::Scheme;
+use kraftlint_knowledge::neighbour::login::{Credentials, Login};
+use kraftlint_knowledge::script::Call;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{Slice, Text};
 
 pub use answer::{Answer, Route, Wanted, on_port};
 pub use onward::Onward;

@@ -2,8 +2,8 @@
 
 use super::Place;
 use crate::{Model, Node, ProcessRef, Resolved, Stack, Through};
-use knowledge::kafka::address;
-use knowledge::kafka::listener::Listener;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_knowledge::kafka::listener::Listener;
 
 /// Where an advertised address leads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

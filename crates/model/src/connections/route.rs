@@ -4,10 +4,10 @@ use super::Place;
 use super::answer::{Route, Wanted, on_port};
 use super::onward::is_name_of_container;
 use crate::{Client, Cluster, Model, Networking, Node, ProcessRef, Resolved, Stack, Through};
-use knowledge::kafka::voter::Server;
-use knowledge::kafka::{address, hosted, placeholder};
-use reading::source::path;
-use reading::text::Slice;
+use kraftlint_knowledge::kafka::voter::Server;
+use kraftlint_knowledge::kafka::{address, hosted, placeholder};
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::Slice;
 
 /// What answers at `server`, and where the caller runs.
 pub(super) fn find<'m>(

@@ -1,7 +1,7 @@
 //! How others get to a node: by the name of its workload, or through a port that is open to the outside.
 
 use crate::{Model, Node};
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 
 /// A port by which programs outside of the platform reach a container.
 pub struct WayIn<'m> {

@@ -6,11 +6,10 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{Lookup, Model};
-use knowledge::kafka::catalog::{self, Scope};
-use knowledge::kafka::version::VersionSet;
-use reading::hash::HashMap;
-use reading::hash::HashSet;
-use reading::source::{FileId, Sources, Span};
+use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{FileId, Sources, Span};
 
 pub use programs::programs;
 

@@ -5,16 +5,16 @@ use std::borrow::Cow;
 use super::{Entry, Program, Read};
 use crate::deployment::{Deployment, Process};
 use crate::{Document, DocumentKind, Model, Node, ProcessRef};
-use knowledge::kafka::catalog::Scope;
-use knowledge::kafka::cluster_id::{IdSource, IdValue};
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
-use reading::container::Port;
-use reading::hash::{HashMap, HashSet};
-use reading::invisible;
-use reading::properties::Problem;
-use reading::source::{FileId, Sources, Span};
-use reading::text::{Part, Text};
+use kraftlint_knowledge::kafka::catalog::Scope;
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
+use kraftlint_knowledge::kafka::setting::Setting;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_reading::container::Port;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::invisible;
+use kraftlint_reading::properties::Problem;
+use kraftlint_reading::source::{FileId, Sources, Span};
+use kraftlint_reading::text::{Part, Text};
 
 /// The model has settings as they were meant, without invisible characters. These are the ones that Kafka sees, by the name of the setting.
 type Invisible<'m, Owner> = HashMap<(Owner, &'m str), Vec<(Part, char)>>;

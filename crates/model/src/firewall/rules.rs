@@ -3,7 +3,7 @@
 use std::net::Ipv4Addr;
 use std::ops::RangeInclusive;
 
-use reading::source::Span;
+use kraftlint_reading::source::Span;
 
 /// The program that manages a firewall.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

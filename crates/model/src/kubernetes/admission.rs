@@ -1,9 +1,9 @@
 //! What decides whether Kubernetes accepts the objects of the nodes, and which pods get an update.
 
 use super::fixed::{Field, ObjectName};
-use reading::hash::HashMap;
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// That of one deployment.
 #[derive(Debug, Default)]

@@ -1,8 +1,8 @@
 //! A release of Bitnami's Helm chart for Kafka, as its values describe it.
 
-use knowledge::bitnami_chart::{self, Version};
-use reading::source::{FileId, Span};
-use reading::text::Text;
+use kraftlint_knowledge::bitnami_chart::{self, Version};
+use kraftlint_reading::source::{FileId, Span};
+use kraftlint_reading::text::Text;
 
 /// One installation of the chart.
 #[derive(Debug)]

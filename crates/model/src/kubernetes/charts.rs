@@ -1,7 +1,7 @@
 //! What rendering has found out about the charts themselves.
 
-use reading::hash::HashMap;
-use reading::text::Text;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::text::Text;
 
 /// For all charts of a run.
 #[derive(Debug, Default)]

@@ -3,7 +3,7 @@
 //! Each value is in one form, with defaults filled in and mappings sorted. It is empty if it is not set, and a hole if a template or a
 //! patch may decide it.
 
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 
 /// What an object is known by. With another name or namespace, it is another object.
 #[derive(Debug, Clone)]

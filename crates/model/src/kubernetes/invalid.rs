@@ -1,8 +1,8 @@
 //! Objects that Kubernetes refuses.
 
-use knowledge::schema::Type;
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_knowledge::schema::Type;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// An object with fields that do not fit its kind.
 #[derive(Debug)]

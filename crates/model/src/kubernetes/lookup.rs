@@ -11,7 +11,7 @@ use crate::deployment::{Deployment, Platform};
 use crate::node::Node;
 use crate::table::ProcessRef;
 use crate::tables::Model;
-use reading::source::path;
+use kraftlint_reading::source::path;
 
 impl Model {
     fn make_index(&self) -> Index {

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 
 /// The labels of a pod, or those that a selector asks for. For an entry of `matchExpressions`, the value is as kubectl
 /// writes it, `in (a,b)` or `notin (a)`, with `*` for any value. No real value has a space.

@@ -8,9 +8,9 @@ use super::volume::PodVolume;
 use crate::node::Node;
 use crate::probe::{Action, Probe};
 use crate::storage::nesting::provider;
-use knowledge::script::Script;
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_knowledge::script::Script;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// A key that a variable of a pod refers to in vain.
 #[derive(Debug)]

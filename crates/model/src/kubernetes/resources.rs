@@ -8,8 +8,8 @@ use super::pod::Pod;
 use super::service::Service;
 use super::strimzi::Strimzi;
 use crate::table::{DeploymentRef, NodeRef};
-use reading::hash::{HashMap, HashSet};
-use reading::source::Span;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::Span;
 
 /// What a deployment has in Kubernetes, beyond its processes.
 #[derive(Debug)]

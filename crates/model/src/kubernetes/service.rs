@@ -1,8 +1,8 @@
 //! Services, and what they do to pods.
 
-use knowledge::kubernetes::POD_LABELS;
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_knowledge::kubernetes::POD_LABELS;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// A Service.
 #[derive(Debug)]

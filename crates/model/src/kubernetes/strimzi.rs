@@ -5,9 +5,9 @@ use std::sync::Arc;
 use super::fixed::{ObjectName, PoolStorage};
 use crate::strimzi_details::StrimziDetails;
 use crate::table::NodeRef;
-use knowledge::kafka::version::VersionSet;
-use knowledge::kubernetes::is_dropped;
-use reading::text::Text;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_knowledge::kubernetes::is_dropped;
+use kraftlint_reading::text::Text;
 
 /// The resources for Strimzi in one deployment.
 #[derive(Debug, Default)]

@@ -3,7 +3,7 @@
 use super::fixed::ObjectName;
 use super::operator::Operator;
 use crate::table::NodeRef;
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 
 /// A resource `KafkaTopic`, whether its cluster is in the files or not.
 #[derive(Debug)]

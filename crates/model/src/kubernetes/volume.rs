@@ -1,6 +1,6 @@
 //! What is mounted in the Kafka container of a pod.
 
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 
 /// A volume that is mounted in a pod's container.
 #[derive(Debug)]

@@ -1,12 +1,12 @@
 //! The addresses at which nodes look for each other.
 
 use crate::Node;
-use knowledge::kafka::address::HostPort;
-use knowledge::kafka::list;
-use knowledge::kafka::listener::Listener;
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::voter::{self, Server};
-use reading::text::Slice;
+use kraftlint_knowledge::kafka::address::HostPort;
+use kraftlint_knowledge::kafka::list;
+use kraftlint_knowledge::kafka::listener::Listener;
+use kraftlint_knowledge::kafka::setting::Setting;
+use kraftlint_knowledge::kafka::voter::{self, Server};
+use kraftlint_reading::text::Slice;
 
 /// Where a node has an address from.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -5,8 +5,8 @@ use super::trip::Trip;
 use super::{Asked, Barrier, Gap, Link, Peers, Source, Way, asked, initial};
 use crate::connections::{Route, Wanted};
 use crate::{Cluster, Model, Node, Resolved, Stack};
-use knowledge::kafka::address;
-use reading::hash::HashMap;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::hash::HashMap;
 
 /// All links of one cluster. Each list is in the order of the nodes.
 #[derive(Default)]

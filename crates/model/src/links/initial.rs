@@ -2,9 +2,9 @@
 
 use super::{Asked, Source};
 use crate::Node;
-use knowledge::kafka::{address, storage_tool};
-use knowledge::script::Format;
-use reading::text::Text;
+use kraftlint_knowledge::kafka::{address, storage_tool};
+use kraftlint_knowledge::script::Format;
+use kraftlint_reading::text::Text;
 
 impl Node {
     /// The commands that format the node, or the one that is assumed to.

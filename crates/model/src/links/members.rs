@@ -6,10 +6,10 @@ use std::net::Ipv4Addr;
 
 use super::{Barrier, Gap, Way, asked};
 use crate::{Cluster, Model, Node, Resolved};
-use knowledge::kafka::address;
-use knowledge::kafka::listener::Listener;
-use knowledge::kafka::voter::Voter;
-use reading::hash::HashMap;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_knowledge::kafka::listener::Listener;
+use kraftlint_knowledge::kafka::voter::Voter;
+use kraftlint_reading::hash::HashMap;
 
 pub(super) struct Members<'m> {
     pub(super) model: &'m Model,

@@ -15,9 +15,9 @@ mod trip;
 
 use crate::Node;
 use crate::firewall::Wall;
-use knowledge::kafka::listener::Listener;
-use knowledge::kafka::voter::Voter;
-use reading::container::Port;
+use kraftlint_knowledge::kafka::listener::Listener;
+use kraftlint_knowledge::kafka::voter::Voter;
+use kraftlint_reading::container::Port;
 
 pub use asked::{Asked, Source};
 pub use follow::Links;

@@ -1,7 +1,7 @@
 //! Finds a node that runs in another network stack than a given one.
 
 use crate::{Cluster, Model, Node};
-use reading::hash::HashMap;
+use kraftlint_reading::hash::HashMap;
 
 /// So many nodes are compared with each one, and as many for each of its ports.
 const MOST_COMPARED: usize = 32;

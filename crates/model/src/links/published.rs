@@ -5,9 +5,9 @@ use std::net::Ipv4Addr;
 use super::members::{Members, advertised_ports, exclude_each_other, first_label};
 use super::{Barrier, Gap, Source, Way};
 use crate::{Aspect, Deployment, EndpointKind, Model, Node, Resolved, Through, is_local};
-use knowledge::kafka::address;
-use knowledge::neighbour::proxy::may_be_proxy;
-use reading::container::Port;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_knowledge::neighbour::proxy::may_be_proxy;
+use kraftlint_reading::container::Port;
 
 /// What a container calls its machine.
 pub(super) const OWN_MACHINE: &str = "host.docker.internal";

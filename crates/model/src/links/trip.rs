@@ -5,10 +5,10 @@ use super::published::{self, Arrival};
 use super::{Asked, Barrier, Gap, Source, Way};
 use crate::connections::{Route, Wanted};
 use crate::{Model, Node, Resolved, Stack, Through};
-use knowledge::kafka::address;
-use knowledge::kafka::listener::Listener;
-use reading::container::Port;
-use reading::hash::HashSet;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_knowledge::kafka::listener::Listener;
+use kraftlint_reading::container::Port;
+use kraftlint_reading::hash::HashSet;
 
 pub(super) struct Trip<'t, 'm> {
     members: &'t Members<'m>,

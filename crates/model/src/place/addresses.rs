@@ -7,7 +7,7 @@ use super::{Through, is_local};
 use crate::node::Node;
 use crate::table::{NodeRef, ProcessRef};
 use crate::tables::{Cluster, Model};
-use knowledge::kafka::address;
+use kraftlint_knowledge::kafka::address;
 
 impl Model {
     /// The nodes that claim the outside address `host` (lower case): they advertise it, bind to it, or are in a folder named after it.

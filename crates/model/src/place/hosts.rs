@@ -7,10 +7,10 @@ use crate::quorum;
 use crate::stack::Stack;
 use crate::table::ProcessRef;
 use crate::tables::Model;
-use knowledge::kafka::address;
-use reading::by_name;
-use reading::hash::HashSet;
-use reading::source::{FileId, path};
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::by_name;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::{FileId, path};
 
 impl Model {
     /// The name of a node's host, for display; `None` if the files do not show it, as for a pod.

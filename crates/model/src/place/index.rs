@@ -8,10 +8,10 @@ use crate::instance::{Endpoint, Networking};
 use crate::neighbour::Neighbour;
 use crate::node::Node;
 use crate::table::{DeploymentRef, NodeRef, Table};
-use knowledge::kafka::address;
-use reading::hash::{HashMap, HashSet};
-use reading::sort::Order as _;
-use reading::source::path;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::path;
 
 /// A deployment, and the process in it that answers to a name, if that is known.
 type Answerer = (DeploymentRef, Option<usize>);

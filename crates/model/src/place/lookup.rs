@@ -6,7 +6,7 @@ use crate::neighbour::Neighbour;
 use crate::node::Node;
 use crate::table::{DeploymentRef, ProcessRef};
 use crate::tables::Model;
-use knowledge::kafka::address;
+use kraftlint_knowledge::kafka::address;
 
 impl Model {
     /// The process that `at` refers to.

@@ -13,8 +13,8 @@ use crate::node::Node;
 use crate::stack::Stack;
 use crate::table::{DeploymentRef, ProcessRef};
 use crate::tables::Model;
-use knowledge::kafka::address;
-use reading::text::Holes as _;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::text::Holes as _;
 
 /// What a host name refers to from a node.
 #[derive(Debug, Clone, PartialEq, Eq)]

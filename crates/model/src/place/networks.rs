@@ -5,7 +5,7 @@ use super::index::folder_of;
 use super::variants::MOST_VARIANTS;
 use crate::table::{DeploymentRef, ProcessRef};
 use crate::tables::Model;
-use reading::source::path;
+use kraftlint_reading::source::path;
 
 impl Model {
     /// What `name` refers to on networks that the service shares with other projects: the nearest service with that name.

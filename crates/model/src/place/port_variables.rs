@@ -6,12 +6,12 @@ use crate::deployment::{Deployment, Process};
 use crate::node::Node;
 use crate::table::DeploymentRef;
 use crate::tables::Model;
-use knowledge::image::variable::names_server;
-use knowledge::kafka::listener::Listener;
-use knowledge::neighbour::proxy::may_be_proxy;
-use reading::compose::Problem;
-use reading::container::Port;
-use reading::text::Slice;
+use kraftlint_knowledge::image::variable::names_server;
+use kraftlint_knowledge::kafka::listener::Listener;
+use kraftlint_knowledge::neighbour::proxy::may_be_proxy;
+use kraftlint_reading::compose::Problem;
+use kraftlint_reading::container::Port;
+use kraftlint_reading::text::Slice;
 
 impl Model {
     /// [`Model::through`] for a caller who needs one of these listeners. An empty list stands for any.

@@ -5,8 +5,8 @@ use crate::node::Node;
 use crate::stack::Stack;
 use crate::table::{DeploymentRef, ProcessRef};
 use crate::tables::Model;
-use knowledge::kafka::address;
-use reading::container::Port;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::container::Port;
 
 /// Where a port of the host leads, for connections from outside.
 #[derive(Debug, Clone, Copy)]

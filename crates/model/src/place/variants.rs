@@ -4,8 +4,8 @@ use crate::deployment::Process;
 use crate::node::Node;
 use crate::table::DeploymentRef;
 use crate::tables::Model;
-use knowledge::kafka::address;
-use reading::hash::{HashMap, HashSet};
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::hash::{HashMap, HashSet};
 
 /// How many projects with one name are compared. Any further ones count as variants too.
 pub(super) const MOST_VARIANTS: usize = 64;

@@ -1,10 +1,10 @@
 //! The directories in which a node stores its data.
 
 use crate::node::{Lookup, Node};
-use knowledge::image::LogDirs;
-use knowledge::kafka::setting::{Origin, Setting};
-use reading::source::Span;
-use reading::text::Slice;
+use kraftlint_knowledge::image::LogDirs;
+use kraftlint_knowledge::kafka::setting::{Origin, Setting};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Slice;
 
 /// A directory that holds data.
 pub struct Dir<'n> {

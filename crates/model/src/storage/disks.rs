@@ -3,9 +3,9 @@
 use std::fmt;
 
 use super::partly_known::with_variable_names;
-use reading::container::{Mount, MountSource};
-use reading::source::{Span, path};
-use reading::text::HOLE;
+use kraftlint_reading::container::{Mount, MountSource};
+use kraftlint_reading::source::{Span, path};
+use kraftlint_reading::text::HOLE;
 
 /// What keeps files. A name may have holes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]

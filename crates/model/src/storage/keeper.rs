@@ -4,8 +4,8 @@ use super::dirs::Dir;
 use super::mounts::is_at_or_below;
 use crate::deployment::Process;
 use crate::node::Node;
-use knowledge::image::{DataKind, dockerfile};
-use reading::container::{MountKind, MountSource};
+use kraftlint_knowledge::image::{DataKind, dockerfile};
+use kraftlint_reading::container::{MountKind, MountSource};
 
 /// What keeps a directory of a container.
 #[derive(Clone, Copy)]

@@ -11,9 +11,9 @@ use crate::kubernetes::volume::Backing;
 use crate::node::Node;
 use crate::project_name::{NameSource, WorkingDirectory};
 use crate::tables::Model;
-use reading::container::{Mount, MountKind, MountSource};
-use reading::source::path;
-use reading::text::{HOLE, Text};
+use kraftlint_reading::container::{Mount, MountKind, MountSource};
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::{HOLE, Text};
 
 /// A folder on a disk. The fields mean the same as in [`DataDir`].
 struct Location<'m> {

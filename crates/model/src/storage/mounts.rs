@@ -1,7 +1,7 @@
 //! Which mount of a process covers a path.
 
 use crate::deployment::Process;
-use reading::container::{Mount, MountKind, MountSource};
+use kraftlint_reading::container::{Mount, MountKind, MountSource};
 
 pub use super::nesting::{is_at_or_below, provider};
 

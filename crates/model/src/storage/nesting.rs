@@ -1,6 +1,6 @@
 //! Mounts inside of each other.
 
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 
 /// Which of `mounts` provides `path`. Docker and Kubernetes mount outer folders first, whatever the order in
 /// the files, so the deepest one hides the others. Of several with one target, the last counts.

@@ -5,9 +5,9 @@
 
 use std::sync::LazyLock;
 
-use reading::hash::HashMap;
-use reading::source::{Span, path};
-use reading::text::{HOLE, Slice};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{Span, path};
+use kraftlint_reading::text::{HOLE, Slice};
 use regex::{Captures, Regex};
 
 /// The reference to the directory in which a command runs.

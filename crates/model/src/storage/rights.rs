@@ -1,10 +1,10 @@
 //! Whether the init containers of a pod may make its disks writable.
 
 use crate::deployment::Process;
-use knowledge::image::recognise;
-use knowledge::script::{self, Command};
-use reading::container::{Mount, MountKind};
-use reading::source::path;
+use kraftlint_knowledge::image::recognise;
+use kraftlint_knowledge::script::{self, Command};
+use kraftlint_reading::container::{Mount, MountKind};
+use kraftlint_reading::source::path;
 
 /// The programs that set owners or modes, or copy them from elsewhere.
 const SETTERS: [&str; 8] = ["chgrp", "chmod", "chown", "install", "mount", "rsync", "tar", "umask"];

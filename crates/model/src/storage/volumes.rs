@@ -5,8 +5,8 @@ use crate::deployment::Deployment;
 use crate::kubernetes::volume::{Backing, PodVolume};
 use crate::node::Node;
 use crate::tables::Model;
-use reading::container::{Mount, MountSource};
-use reading::text::{Holes as _, Text};
+use kraftlint_reading::container::{Mount, MountSource};
+use kraftlint_reading::text::{Holes as _, Text};
 
 /// Something that is mounted in the container of a node.
 #[derive(Debug, Clone, Copy)]

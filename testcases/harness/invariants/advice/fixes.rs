@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use engine::diagnostic::{Diagnostic, Safety, Severity};
-use engine::effective;
-use engine::report::Report;
-use engine::settings::{Detail, Settings};
 use kraftlint::fix;
-use reading::source::MemoryFiles;
+use kraftlint_checks::diagnostic::{Diagnostic, Safety, Severity};
+use kraftlint_checks::report::Report;
+use kraftlint_checks::settings::{Detail, Settings};
+use kraftlint_model::effective;
+use kraftlint_reading::source::MemoryFiles;
 
 use crate::harness::invariants::slips;
 use crate::harness::support::Complaints;
@@ -33,7 +33,7 @@ pub(super) fn keeps_data(
 ) {
     let settings = Settings { detail: Detail::Verdicts, ..subject.settings.clone() };
     let [(report, model), (new_report, new_model)] =
-        [&*subject.files, fixed].map(|files| engine::lint(files, &subject.roots, &settings));
+        [&*subject.files, fixed].map(|files| kraftlint_engine::lint(files, &subject.roots, &settings));
     let nodes = report.nodes().map(|n| (&n.name, n.starts));
     let clients = report.clusters.iter().flat_map(|c| &c.clients).map(|c| (&c.name, c.starts));
     let starts: BTreeMap<_, _> = nodes.chain(clients).collect();
@@ -45,7 +45,7 @@ pub(super) fn keeps_data(
         complaints.check(safety == Safety::Unsafe || may_change, || format!("{what}: safe, but {change:?}"));
     }
     for (old, new) in model.nodes.iter().zip(&new_model.nodes) {
-        let voters = |node: &engine::cluster::Node| {
+        let voters = |node: &kraftlint_model::Node| {
             let (_, voters) = node.voters().filter(|(_, voters)| voters.faults().next().is_none())?;
             voters.iter().map(|voter| voter.id).collect::<Option<std::collections::BTreeSet<_>>>()
         };
@@ -78,8 +78,8 @@ pub(super) fn spares_other_clusters(
         return;
     }
 
-    let [(old_report, old_model), (new_report, new_model)] =
-        [&*subject.files, changed].map(|files| engine::lint(files, &subject.roots, &subject.settings));
+    let [(old_report, old_model), (new_report, new_model)] = [&*subject.files, changed]
+        .map(|files| kraftlint_engine::lint(files, &subject.roots, &subject.settings));
     for change in effective::changes((&old_model, &old_report.sources), (&new_model, &new_report.sources)) {
         complaints
             .check(!spared.contains(&&change.program), || format!("{what}: in another cluster, {change:?}"));
@@ -129,7 +129,7 @@ pub(super) fn promised(subjects: &[Subject]) -> impl FnOnce(&mut Complaints) + S
                 offered.insert((d.code, mend.safety));
             }
         }
-        for meta in engine::diagnostic::code::META {
+        for meta in kraftlint_checks::diagnostic::code::META {
             let has: Vec<_> =
                 offered.iter().filter(|(code, _)| *code == meta.code).map(|(_, s)| *s).collect();
             match meta.fix {

@@ -13,9 +13,9 @@ mod words;
 
 use std::collections::BTreeMap;
 
-use engine::diagnostic::{Code, Diagnostic, Fix, HelpPart, Severity};
-use engine::report::Report;
 use kraftlint::fix;
+use kraftlint_checks::diagnostic::{Code, Diagnostic, Fix, HelpPart, Severity};
+use kraftlint_checks::report::Report;
 use libtest_mimic::Trial;
 
 use crate::harness::support::invariant::invariant;
@@ -68,7 +68,7 @@ fn follow_all(subject: &Subject, more_to_do: &[MoreToDo], complaints: &mut Compl
         return;
     }
 
-    let (mut report, model) = engine::lint(&*subject.files, &subject.roots, &subject.settings);
+    let (mut report, model) = kraftlint_engine::lint(&*subject.files, &subject.roots, &subject.settings);
     for finding in found {
         words::fit_the_platform(finding, &model, complaints);
         for fix in &finding.fixes {

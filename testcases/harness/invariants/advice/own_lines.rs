@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use engine::diagnostic::Diagnostic;
-use engine::report::Report;
-use reading::source::{Files as _, MemoryFiles, path};
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_checks::report::Report;
+use kraftlint_reading::source::{Files as _, MemoryFiles, path};
 
 use super::paste::Paste;
 

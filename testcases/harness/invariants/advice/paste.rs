@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use engine::cluster::{Model, Node};
-use engine::diagnostic::{Diagnostic, HelpPart};
-use engine::kafka::setting::{Origin, Setting};
-use engine::report::Report;
-use reading::source::{MemoryFiles, Sources, Span};
+use kraftlint_checks::diagnostic::{Diagnostic, HelpPart};
+use kraftlint_checks::report::Report;
+use kraftlint_knowledge::kafka::setting::{Origin, Setting};
+use kraftlint_model::{Model, Node};
+use kraftlint_reading::source::{MemoryFiles, Sources, Span};
 
 /// What our user fills in.
 const ANSWERS: [(&str, &str); 7] = [
@@ -111,7 +111,7 @@ impl<'d> Paste<'d> {
         let blamed = self.finding.at_fault().next().filter(|_| has_reason);
         let first = self.named_node().or(blamed).or(self.finding.nodes.first().map(String::as_str));
         let Some(first) = &first.map(str::to_owned) else { return Vec::new() };
-        let has = |cluster: &engine::report::Cluster, name: &String| {
+        let has = |cluster: &kraftlint_checks::report::Cluster, name: &String| {
             cluster.nodes.iter().any(|node| node.name == *name)
         };
         let cluster = report.clusters.iter().find(|cluster| has(cluster, first));

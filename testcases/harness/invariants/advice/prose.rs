@@ -1,7 +1,7 @@
 //! Follows the sentences that name an exact edit on the line of their finding.
 
-use engine::diagnostic::Diagnostic;
-use reading::source::{MemoryFiles, Sources};
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_reading::source::{MemoryFiles, Sources};
 
 /// The files after the edit, if the help has such a sentence.
 pub(super) fn follow(finding: &Diagnostic, files: &MemoryFiles, sources: &Sources) -> Option<MemoryFiles> {

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use engine::diagnostic::{Code, Diagnostic};
+use kraftlint_checks::diagnostic::{Code, Diagnostic};
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use crate::harness::support::subject::Subject;
 use crate::harness::support::{Complaints, links, run, sample, scratch, trial};

@@ -1,11 +1,11 @@
 //! Advice about storage gives a node another disk or directory. `changes` must stop the result, unless the data
 //! stays; and the lines with which it keeps the old place must do that.
 
-use engine::cluster::{Model, Node};
-use engine::diagnostic::{Code, Diagnostic, Severity};
-use engine::settings::Settings;
+use kraftlint_checks::diagnostic::{Code, Diagnostic, Severity};
+use kraftlint_checks::settings::Settings;
+use kraftlint_model::{Model, Node};
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use super::paste::Paste;
 use super::storage_edits::{self, lint, short_name};
@@ -140,9 +140,9 @@ fn keep_all(subjects: &[Subject], c: &mut Complaints) {
     let (roots, settings) = ([".".to_owned()], Settings::new());
     let mut pasted = 0;
     for subject in subjects {
-        let before = engine::earlier(&side(subject, "before/"), &roots, &settings);
+        let before = kraftlint_engine::earlier(&side(subject, "before/"), &roots, &settings);
         let after = side(subject, "after/");
-        let now = engine::lint_since(Some(&before), &after, &roots, &settings);
+        let now = kraftlint_engine::lint_since(Some(&before), &after, &roots, &settings);
 
         let is_about_place = |finding: &&Diagnostic| matches!(finding.code, Code::KL952 | Code::KL953);
         for finding in now.report.diagnostics.iter().filter(is_about_place) {
@@ -155,7 +155,8 @@ fn keep_all(subjects: &[Subject], c: &mut Complaints) {
             let Some(files) = paste.apply(&after, &now.report, &now.model).unwrap() else { continue };
             pasted += 1;
 
-            let left = engine::lint_since(Some(&before), &files, &roots, &settings).report.diagnostics;
+            let left =
+                kraftlint_engine::lint_since(Some(&before), &files, &roots, &settings).report.diagnostics;
             let stays = left.iter().filter(is_about_place).any(|other| other.nodes == finding.nodes);
             c.check(!stays, || format!("{}: the finding stays: {}", subject.name, finding.help));
         }

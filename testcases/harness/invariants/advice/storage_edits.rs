@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use engine::cluster::Model;
-use engine::diagnostic::Diagnostic;
-use engine::report::Report;
 use kraftlint::fix;
-use reading::source::MemoryFiles;
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_checks::report::Report;
+use kraftlint_model::Model;
+use kraftlint_reading::source::MemoryFiles;
 use serde::Deserialize;
 
 use super::fixes;
@@ -25,7 +25,7 @@ struct Listed {
 }
 
 pub(super) fn lint(subject: &Subject, files: &MemoryFiles) -> (Report, Model) {
-    engine::lint(files, &[".".to_owned()], &subject.settings)
+    kraftlint_engine::lint(files, &[".".to_owned()], &subject.settings)
 }
 
 pub(super) fn short_name(subject: &Subject) -> &str {

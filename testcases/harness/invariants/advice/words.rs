@@ -1,7 +1,7 @@
 //! Words that mislead: those of another platform, and placeholders that look like values.
 
-use engine::cluster::{Model, Platform};
-use engine::diagnostic::Diagnostic;
+use kraftlint_checks::diagnostic::Diagnostic;
+use kraftlint_model::{Model, Platform};
 
 use crate::harness::support::Complaints;
 

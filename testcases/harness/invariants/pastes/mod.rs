@@ -6,7 +6,7 @@ mod tutorials;
 
 use std::collections::BTreeSet;
 
-use engine::diagnostic::Severity;
+use kraftlint_checks::diagnostic::Severity;
 use libtest_mimic::Trial;
 use serde_json::Value;
 

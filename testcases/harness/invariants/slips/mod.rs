@@ -8,11 +8,11 @@ mod moved_labels;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use engine::diagnostic::{Diagnostic, Severity};
-use engine::report::{ClusterVerdict, Report};
-use engine::settings::Settings;
+use kraftlint_checks::diagnostic::{Diagnostic, Severity};
+use kraftlint_checks::report::{ClusterVerdict, Report};
+use kraftlint_checks::settings::Settings;
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use crate::harness::support::{Complaints, run, sample, scratch, trial};
 use cluster::{Cluster, Dice, Form};
@@ -138,7 +138,7 @@ impl Case {
         let old = BTreeSet::from_iter(serious(&before).map(|finding| finding.code));
         let new = Vec::from_iter(serious(&after).filter(|finding| !old.contains(&finding.code)));
 
-        let line = |span: reading::source::Span| {
+        let line = |span: kraftlint_reading::source::Span| {
             (after.sources.name(span.file).to_owned(), after.sources.line(span).1)
         };
         let primary = Lines::from_iter(new.iter().map(|finding| line(finding.primary.span)));
@@ -189,7 +189,7 @@ pub(super) fn lint(files: &Files) -> Report {
     for (name, text) in files {
         memory.insert(name, text.as_str());
     }
-    engine::lint(&memory, &[".".to_owned()], &Settings::default()).0
+    kraftlint_engine::lint(&memory, &[".".to_owned()], &Settings::default()).0
 }
 
 fn serious(report: &Report) -> impl Iterator<Item = &Diagnostic> {

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
 
-use engine::diagnostic::{Code, Diagnostic};
+use kraftlint_checks::diagnostic::{Code, Diagnostic};
+use kraftlint_reading::comments::directive::signs_for;
+use kraftlint_reading::source::path;
 use libtest_mimic::Trial;
-use reading::comments::directive::signs_for;
-use reading::source::path;
 
 use super::{Test, told};
 use crate::harness::support::folders::{self, empty};

@@ -36,7 +36,7 @@ fn rules(c: &mut Complaints) {
     let ran = run::run(&empty("rules"), &["rules"]);
     c.equal("exit code", &0, &ran.code);
     let told: Vec<&str> = ran.out.lines().filter_map(|l| l.split_whitespace().next()).collect();
-    let known: Vec<&str> = engine::diagnostic::code::META.iter().map(|m| m.id).collect();
+    let known: Vec<&str> = kraftlint_checks::diagnostic::code::META.iter().map(|m| m.id).collect();
     c.equal("rules", &known, &told);
     let listed = run::json(&run::run(&empty("rules"), &["rules", "--format", "json"])).0;
     let codes: Vec<_> =
@@ -170,7 +170,7 @@ fn explain(c: &mut Complaints) {
     c.equal("by name", &by_code.out, &run::run(&folder, &["explain", "duplicate-node-id"]).out);
     c.has(&by_code.out, &["KL101", "duplicate-node-id", "error", "cannot-join", "What it finds"]);
     refused(&run::run(&folder, &["explain", "duplicate-nod-id"]), "did you mean `duplicate-node-id`?", c);
-    for meta in engine::diagnostic::code::META {
+    for meta in kraftlint_checks::diagnostic::code::META {
         let ran = run::run(&folder, &["explain", meta.id]);
         let words = ran.out.split_whitespace().collect::<Vec<_>>().join(" ");
         c.check(ran.code == 0 && words.contains(meta.summary), || {

@@ -5,8 +5,8 @@ use std::fs;
 use super::{Test, cluster};
 use crate::harness::support::folders::{copy, empty};
 use crate::harness::support::{Complaints, run};
-use engine::diagnostic::mask;
-use reading::source::Sources;
+use kraftlint_checks::diagnostic::mask;
+use kraftlint_reading::source::Sources;
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("a playbook as the path", playbook),

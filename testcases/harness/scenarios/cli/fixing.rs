@@ -95,15 +95,16 @@ fn service(id: u8, voters: &[u8], more: &str) -> String {
 
 /// The fixes for these files, as `safety: message`. Most have too few brokers for the default factors, which is beside the point.
 fn offered(files: &[(&str, &str)]) -> Vec<String> {
-    let mut memory = reading::source::MemoryFiles::default();
+    let mut memory = kraftlint_reading::source::MemoryFiles::default();
     for (name, text) in files {
         memory.insert(name, *text);
     }
-    let (report, _) = engine::lint(&memory, &[".".to_owned()], &engine::settings::Settings::new());
+    let (report, _) =
+        kraftlint_engine::lint(&memory, &[".".to_owned()], &kraftlint_checks::settings::Settings::new());
     report
         .diagnostics
         .iter()
-        .filter(|d| d.code != engine::diagnostic::Code::KL310)
+        .filter(|d| d.code != kraftlint_checks::diagnostic::Code::KL310)
         .flat_map(|d| &d.fixes)
         .map(|fix| format!("{:?}: {}", fix.safety, fix.message))
         .collect()

@@ -6,7 +6,7 @@ use super::{Test, cluster};
 use crate::harness::support::folders::empty;
 use crate::harness::support::run::{self, refused};
 use crate::harness::support::{Complaints, case};
-use engine::kafka::version::VersionSet;
+use kraftlint_knowledge::kafka::version::VersionSet;
 use serde_json::{Value, json};
 
 pub(super) const TESTS: &[(&str, Test)] = &[

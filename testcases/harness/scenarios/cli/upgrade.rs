@@ -8,7 +8,7 @@ use crate::harness::support::Complaints;
 use crate::harness::support::folders::empty;
 use crate::harness::support::run::{self, refused};
 use crate::harness::support::view::text;
-use engine::kafka::catalog::RELEASES;
+use kraftlint_knowledge::kafka::catalog::RELEASES;
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("upgrade", upgrade),

@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use engine::diagnostic::Severity;
 use kraftlint::output::Options;
+use kraftlint_checks::diagnostic::Severity;
 use libtest_mimic::Trial;
 
 use super::{closing, lint, on_disk, scenes};

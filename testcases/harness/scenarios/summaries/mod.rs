@@ -10,13 +10,13 @@ mod scenes;
 
 use std::fmt::Write as _;
 
-use engine::diagnostic::Severity;
-use engine::report::{Cluster, ClusterVerdict, Report, Status};
-use engine::settings::{Detail, Settings};
 use kraftlint::for_tests;
 use kraftlint::output::{self, Format, Options};
+use kraftlint_checks::diagnostic::Severity;
+use kraftlint_checks::report::{Cluster, ClusterVerdict, Report, Status};
+use kraftlint_checks::settings::{Detail, Settings};
+use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
-use reading::source::MemoryFiles;
 
 use crate::harness::support::invariant::invariant;
 use crate::harness::support::subject::Subject;

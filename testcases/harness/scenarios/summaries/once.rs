@@ -2,8 +2,8 @@
 //!
 //! Only the verdict and the six rows may repeat a headline that is printed above them.
 
-use engine::report::Report;
 use kraftlint::output::Options;
+use kraftlint_checks::report::Report;
 use libtest_mimic::Trial;
 
 use super::{closing, findings, lint, on_disk, scenes, shown};

@@ -1,6 +1,6 @@
 //! Outputs as people save them, their cluster, their secrets, and what the commands print.
 
-use reading::source::Sources;
+use kraftlint_reading::source::Sources;
 use serde_json::json;
 
 use super::cluster::{Cluster, ID, OTHER_ID};
@@ -69,7 +69,7 @@ fn cut_anywhere(complaints: &mut Complaints) {
     for end in 0..=whole.len() {
         let mut sources = Sources::default();
         let file = sources.add("state.txt", &whole[..end]);
-        let state = reading::state::parse(&sources, &[file]);
+        let state = kraftlint_reading::state::parse(&sources, &[file]);
 
         let values = state.brokers.values().flat_map(|broker| broker.from_file.values());
         for value in values.chain(state.features.values()).chain(&state.cluster_id) {

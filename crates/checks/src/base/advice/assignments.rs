@@ -3,7 +3,7 @@
 use super::new_lines::{self, Sample, name_beside, written};
 use crate::base::finding::advice::{MovedPort, NewValues};
 use crate::base::prelude::*;
-use knowledge::spelling::is_near;
+use kraftlint_knowledge::spelling::is_near;
 
 /// What apache/kafka no longer takes from its own file once it has a variable, and Kafka has no fitting default for.
 const DEFAULTS_OF_IMAGE: [&str; 13] = [

@@ -2,8 +2,8 @@
 
 use crate::base::diagnostic::traits::Precaution;
 use crate::base::prelude::*;
-use knowledge::image::variable::without_prefix;
-use knowledge::kafka::data_keys::{Stake, stake};
+use kraftlint_knowledge::image::variable::without_prefix;
+use kraftlint_knowledge::kafka::data_keys::{Stake, stake};
 
 const OLD_VOTERS_STAY: &str = "If the cluster has data, keep the voters that it has been running with: empty controllers can outvote \
      the others and erase all topics. To change the voters safely, see `kraftlint explain KL116`.";

@@ -1,8 +1,8 @@
 //! How advice spells a key for a node: as a property, or as a variable of its image.
 
-use knowledge::image::style;
-use knowledge::kafka::setting::Origin;
-use model::Node;
+use kraftlint_knowledge::image::style;
+use kraftlint_knowledge::kafka::setting::Origin;
+use kraftlint_model::Node;
 
 /// How the user of a node sets `key`: with a variable of its image, or under its own name.
 pub(crate) fn spelled(node: &Node, key: &str) -> String {

@@ -4,7 +4,7 @@ use crate::base::advice::assignments::Assignments;
 use crate::base::advice::protocols::{self, MAP};
 use crate::base::prelude::*;
 use crate::base::wording::form::is_compose_service;
-use knowledge::kafka::listener::{Listeners, PROTOCOLS};
+use kraftlint_knowledge::kafka::listener::{Listeners, PROTOCOLS};
 
 /// One entry of `listeners` or `advertised.listeners`.
 #[derive(Clone)]

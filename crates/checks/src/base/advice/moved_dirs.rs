@@ -4,7 +4,7 @@ use super::assignments::Assignments;
 use super::new_lines::written;
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
-use knowledge::image::LogDirs;
+use kraftlint_knowledge::image::LogDirs;
 
 /// Moves each directory for which `new_path` has a path, and keeps the others. `lead` starts the advice.
 pub(crate) fn move_dirs(node: &Node, lead: &str, new_path: impl Fn(&str) -> Option<String>) -> Advice {

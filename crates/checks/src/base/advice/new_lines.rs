@@ -4,8 +4,8 @@ use crate::base::advice::key_spelling::for_own_script;
 use crate::base::advice::notation::Notation;
 use crate::base::platform::containers::only_takes_strings;
 use crate::base::prelude::*;
-use knowledge::image::style;
-use reading::source::{File, MARK};
+use kraftlint_knowledge::image::style;
+use kraftlint_reading::source::{File, MARK};
 
 const QUOTES: [char; 2] = ['"', '\''];
 
@@ -258,7 +258,7 @@ fn first_port(cx: &Context<'_>, process: &Process, text: &str) -> Option<Edit> {
         .then(|| insert(image.file, line.start, format!("{indent}ports:\n{indent}  - \"{text}\"\n")))
 }
 
-fn insert(file: reading::source::FileId, at: usize, replacement: String) -> Edit {
+fn insert(file: kraftlint_reading::source::FileId, at: usize, replacement: String) -> Edit {
     Edit { span: Span::new(file, at..at), replacement }
 }
 

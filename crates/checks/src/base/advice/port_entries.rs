@@ -2,7 +2,7 @@
 
 use super::new_lines;
 use crate::base::prelude::*;
-use model::is_local;
+use kraftlint_model::is_local;
 
 /// The `entry` if it leads to `target` in the container. Its address and its variables stay as they are written.
 pub(crate) fn leading_to(cx: &Context<'_>, entry: &Port, target: u16) -> Option<String> {

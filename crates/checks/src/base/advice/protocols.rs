@@ -3,8 +3,8 @@
 use crate::base::advice::assignments::Assignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::prelude::*;
-use knowledge::kafka::listener::{Listeners, PROTOCOLS};
-use model::InterBroker;
+use kraftlint_knowledge::kafka::listener::{Listeners, PROTOCOLS};
+use kraftlint_model::InterBroker;
 
 pub(crate) const MAP: &str = "listener.security.protocol.map";
 

@@ -1,8 +1,8 @@
 //! Where a value is in a file of YAML, and the lines that set it in another one.
 
 use crate::base::prelude::*;
-use reading::source::Sources;
-use reading::yaml::{self, Kind, NodeId, Style, Tree};
+use kraftlint_reading::source::Sources;
+use kraftlint_reading::yaml::{self, Kind, NodeId, Style, Tree};
 
 /// A value, and the keys that lead to it.
 #[derive(Clone, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! How the nodes of a cluster get a change, given the state that the cluster may be in.
 
-use model::storage::disks::DataDir;
-use model::{Node, NodeRef};
-use reading::hash::HashSet;
+use kraftlint_model::storage::disks::DataDir;
+use kraftlint_model::{Node, NodeRef};
+use kraftlint_reading::hash::HashSet;
 
 /// The order in which the nodes get a change.
 #[derive(Debug)]

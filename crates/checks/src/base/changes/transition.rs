@@ -1,9 +1,9 @@
 //! A cluster between two revisions, and what a step does with its nodes.
 
 use crate::base::context::revision::Revision;
-use model::change::NodeChange;
-use model::{Model, Node};
-use reading::state::State;
+use kraftlint_model::change::NodeChange;
+use kraftlint_model::{Model, Node};
+use kraftlint_reading::state::State;
 
 /// One cluster on its way from one revision to the next.
 #[derive(Debug, Clone, Copy)]

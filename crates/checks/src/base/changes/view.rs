@@ -7,10 +7,10 @@ use crate::base::context::Context;
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
 use crate::base::platform::operators::operator_keeps_claims;
-use model::change::{ClusterChange, NodeChange};
-use model::storage::disks::DataDir;
-use model::{Cluster, Clusters, Model, Node};
-use reading::state::State;
+use kraftlint_model::change::{ClusterChange, NodeChange};
+use kraftlint_model::storage::disks::DataDir;
+use kraftlint_model::{Cluster, Clusters, Model, Node};
+use kraftlint_reading::state::State;
 
 /// A cluster that has nodes before and after the change.
 ///

@@ -7,10 +7,10 @@ use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{Code, Deletion};
 use crate::base::finding::Finding;
-use model::Variant;
-use model::change::ClusterChange;
-use reading::hash::HashSet;
-use reading::source::{FileId, Span, path};
+use kraftlint_model::Variant;
+use kraftlint_model::change::ClusterChange;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::{FileId, Span, path};
 
 /// All clusters of two revisions. Its [`Context`] is that of the later one.
 pub(crate) struct WholeChange<'m> {

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::diagnostic::{Code, Effect, RefusedBy, Severity};
 use crate::base::finding::Finding;
-use model::{ClusterRef, Model, NodeRef};
-use reading::hash::{HashMap, HashSet};
-use reading::source::Sources;
+use kraftlint_model::{ClusterRef, Model, NodeRef};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::Sources;
 
 /// How many findings of a rule in a file have at least a severity.
 type Counts = BTreeMap<(Severity, Code, String), usize>;

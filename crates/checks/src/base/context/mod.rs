@@ -16,17 +16,17 @@ use crate::base::lookups::voter_lists::{self, Listed};
 use crate::base::nested;
 use crate::base::settings::Settings;
 use crate::base::wording::container::{Wording, wording};
-use knowledge::kafka::version::VersionSet;
-use model::connections::{self, Connection};
-use model::links::Links;
-use model::{
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_model::connections::{self, Connection};
+use kraftlint_model::links::Links;
+use kraftlint_model::{
     Aspect, Client, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model,
     Neighbour, Node, NodeRef, Process, ProcessRef, Table, Topic, cluster_of, homes,
 };
-use reading::hash::HashMap;
-use reading::source::{FileId, Sources, Span};
-use reading::state::State;
-use reading::text::Text;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{FileId, Sources, Span};
+use kraftlint_reading::state::State;
+use kraftlint_reading::text::Text;
 use revision::Revision;
 
 /// What all checks can look up.

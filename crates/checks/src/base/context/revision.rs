@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use crate::base::context::health::Health;
 use crate::base::diagnostic::{Code, Diagnostic};
 use crate::base::report::Report;
-use model::change::Side;
-use model::{Clusters, Model};
-use reading::source::Span;
+use kraftlint_model::change::Side;
+use kraftlint_model::{Clusters, Model};
+use kraftlint_reading::source::Span;
 
 /// The result of a run. A later run can be compared with it.
 #[derive(Debug)]
@@ -29,7 +29,7 @@ pub struct Revision {
 }
 
 impl Revision {
-    /// Its side of a [comparison](model::change::compare).
+    /// Its side of a [comparison](kraftlint_model::change::compare).
     pub fn side(&self) -> Side<'_> {
         Side { model: &self.model, clusters: &self.clusters }
     }

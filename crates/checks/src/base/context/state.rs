@@ -4,11 +4,11 @@ use std::ops::Deref;
 
 use crate::base::context::Context;
 use crate::base::platform::operators::id_in_pool;
-use model::change::ClusterChange;
-use model::state::address_of;
-use model::{Cluster, Node, NodeRef};
-use reading::hash::{HashMap, HashSet};
-use reading::state::{Broker, State};
+use kraftlint_model::change::ClusterChange;
+use kraftlint_model::state::address_of;
+use kraftlint_model::{Cluster, Node, NodeRef};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::state::{Broker, State};
 
 pub(crate) struct OneState<'m> {
     context: &'m Context<'m>,

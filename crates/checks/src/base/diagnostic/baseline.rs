@@ -13,11 +13,11 @@ use super::mask::HIDDEN;
 use super::own_commands::CREATE_BASELINE;
 use super::{Code, Diagnostic, Effect, Severity};
 use crate::base::path_base::PathBase;
-use model::stage::BASE_ALONE;
-use reading::by_name;
-use reading::hash::{HashMap, HashSet};
-use reading::sort::{Order as _, distinct};
-use reading::source::{Sources, path};
+use kraftlint_model::stage::BASE_ALONE;
+use kraftlint_reading::by_name;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::source::{Sources, path};
 use serde::{Deserialize, Serialize};
 
 /// The version of the file format. Other versions are not supported.
@@ -487,7 +487,7 @@ impl Baseline {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use reading::source::Span;
+    use kraftlint_reading::source::Span;
 
     fn baseline(nodes: &[&str]) -> Baseline {
         let mut sources = Sources::default();

@@ -1,8 +1,8 @@
 //! The mistakes that a finding follows from, and the other findings that follow from the same ones. See `run/blame/`.
 
 use super::Diagnostic;
-use reading::hash::HashSet;
-use reading::source::Span;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::Span;
 
 /// The mistakes that a finding follows from.
 #[derive(Debug, Clone)]

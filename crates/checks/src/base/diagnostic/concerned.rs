@@ -1,7 +1,7 @@
 //! The topics and clients that a finding is about, as data.
 
-use reading::hash::HashSet;
-use reading::source::Span;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::Span;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Kind {

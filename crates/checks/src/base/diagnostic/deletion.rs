@@ -1,9 +1,9 @@
 //! What a finding needs if nothing is left of its subject.
 
 use super::code::Code;
-use model::ClusterRef;
-use model::deletions::{Deletions, LIST};
-use reading::source::{File, path};
+use kraftlint_model::ClusterRef;
+use kraftlint_model::deletions::{Deletions, LIST};
+use kraftlint_reading::source::{File, path};
 
 /// Ends the name of a file that is shown as it was before the change. Its lines are not those of today.
 pub(crate) const EARLIER: &str = " (before)";

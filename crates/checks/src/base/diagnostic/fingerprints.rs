@@ -4,8 +4,8 @@ use std::borrow::Cow;
 
 use super::{Code, Diagnostic, Secrets, secrets};
 use crate::base::path_base::PathBase;
-use reading::hash::HashMap;
-use reading::source::{Sources, Span, stand_in};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{Sources, Span, stand_in};
 
 /// Numbers the findings that have the same rule, path, node and key, in the order of [`Diagnostic::found_at`].
 #[derive(Default)]

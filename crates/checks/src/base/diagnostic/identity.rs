@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use reading::source::{FileId, Span};
+use kraftlint_reading::source::{FileId, Span};
 
 /// What a baseline knows a finding by, besides its rule, nodes, keys and fingerprint.
 ///
@@ -60,7 +60,7 @@ impl BaselineIdentity {
 pub(crate) struct AddedStages {
     /// The stored names of those that have the finding.
     pub(crate) names: BTreeSet<String>,
-    /// One of those is [assumed](model::stage::StageKind::Assumed).
+    /// One of those is [assumed](kraftlint_model::stage::StageKind::Assumed).
     pub(crate) is_in_assumed: bool,
     /// Its project has such a stage, whether or not that stage has the finding.
     pub(crate) has_any: bool,

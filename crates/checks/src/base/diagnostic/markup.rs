@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use super::{Diagnostic, HelpPart, paragraphs};
-use model::mention::unmarked;
-use reading::hash::HashMap;
+use kraftlint_model::mention::unmarked;
+use kraftlint_reading::hash::HashMap;
 
 /// What outputs need to lay out the texts of a finding.
 #[derive(Debug, Clone, Default)]

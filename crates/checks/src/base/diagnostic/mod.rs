@@ -35,15 +35,15 @@ pub(crate) use fingerprints::Fingerprints;
 pub use grades::{Effect, RefusedBy, Safety, Severity};
 pub use help::{HelpPart, ProgramOption, VariableUse, paragraphs};
 pub(crate) use identity::{AddedStages, BaselineIdentity};
-use knowledge::kafka::version::VersionSet;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_model::ClusterRef;
+use kraftlint_model::mention::unmarked;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{Sources, Span, path};
+pub use kraftlint_reading::text::Edit;
+use kraftlint_reading::text::Slice;
 pub(crate) use markup::Markup;
-use model::ClusterRef;
-use model::mention::unmarked;
-use reading::hash::HashSet;
-use reading::sort::Order as _;
-use reading::source::{Sources, Span, path};
-pub use reading::text::Edit;
-use reading::text::Slice;
 pub use secrets::Secrets;
 pub(crate) use secrets::hide_earlier_remarks;
 pub use traits::About;
@@ -101,7 +101,7 @@ impl Fix {
 
     /// An unsafe fix with each of `edits` once. There is none without edits, or if two differ in the same place.
     pub(crate) fn of(message: String, edits: impl IntoIterator<Item = Edit>) -> Option<Fix> {
-        let (mut known, mut once) = (reading::hash::HashMap::default(), Vec::new());
+        let (mut known, mut once) = (kraftlint_reading::hash::HashMap::default(), Vec::new());
         for edit in edits {
             match known.insert(edit.span, edit.replacement.clone()) {
                 None => once.push(edit),

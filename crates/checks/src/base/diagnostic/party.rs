@@ -5,8 +5,8 @@
 use super::concerned::{Kind, Party, SharedCause};
 use super::{Diagnostic, HelpPart, Label};
 use crate::base::english::join_all;
-use reading::hash::HashSet;
-use reading::source::{Span, path};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::{Span, path};
 
 /// Further names in a message are counted.
 const MOST_NAMED: usize = 30;

@@ -8,13 +8,13 @@ use std::cell::OnceCell;
 use std::ops::Range;
 
 use super::{Diagnostic, HelpPart, VariableUse, mask};
-use knowledge::kafka::catalog::{self, Scope};
-use model::Model;
-use model::mention::unmarked;
-use reading::hash::HashSet;
-use reading::sort::{Order as _, distinct};
-use reading::source::{FileId, Sources, Span, stand_in};
-use reading::text::{HOLE, Text};
+use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_model::Model;
+use kraftlint_model::mention::unmarked;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::source::{FileId, Sources, Span, stand_in};
+use kraftlint_reading::text::{HOLE, Text};
 
 /// How far from a label to look for secrets that a text may quote.
 const NEAR: usize = 4096;
@@ -496,8 +496,8 @@ mod tests {
 
     #[test]
     fn a_mention_does_not_split_a_secret() {
-        let _marking = model::mention::marking();
-        let message = format!("it is {}-hush-hush", model::mention::mention("mq"));
+        let _marking = kraftlint_model::mention::marking();
+        let message = format!("it is {}-hush-hush", kraftlint_model::mention::mention("mq"));
         assert_eq!(
             finding("kafka --password mq-hush-hush --x y\n", "--x", &message).0.message,
             "it is ********"

@@ -1,9 +1,9 @@
 //! Moves findings from rendered manifests and templates to the files that the user can edit.
 
 use super::{Diagnostic, Fix, Label, Secrets, mask, secrets};
-use reading::hash::HashMap;
-use reading::source::{FileId, Sources, Span};
-use reading::text::{HOLE, Slice};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{FileId, Sources, Span};
+use kraftlint_reading::text::{HOLE, Slice};
 
 /// A label quotes this many characters of a rendered value.
 const LONGEST: usize = 100;

@@ -2,9 +2,9 @@
 
 use crate::base::advice::moved_dirs::move_dirs;
 use crate::base::prelude::*;
-use model::storage::dirs::Dir;
-use model::storage::mounts::is_at_or_below;
-use reading::container::MountKind;
+use kraftlint_model::storage::dirs::Dir;
+use kraftlint_model::storage::mounts::is_at_or_below;
+use kraftlint_reading::container::MountKind;
 
 pub(crate) const HELP: &str = "A broker fails to start if a log directory contains a subdirectory that is not a partition: \"… is \
      not in the form of topic-partition\".";

@@ -1,7 +1,7 @@
 //! A host that is one letter away from `localhost` or from the node's own name.
 
 use crate::base::prelude::*;
-use knowledge::spelling::is_slip;
+use kraftlint_knowledge::spelling::is_slip;
 
 /// `is_together`: the cluster is in one project. One on several machines may name them much like its services.
 pub(crate) fn judge(

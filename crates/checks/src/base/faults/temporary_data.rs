@@ -2,8 +2,8 @@
 
 use crate::base::platform::operators;
 use crate::base::prelude::*;
-use reading::by_name::is_clearly_production;
-use reading::compose::name_from_folder;
+use kraftlint_reading::by_name::is_clearly_production;
+use kraftlint_reading::compose::name_from_folder;
 
 const NAMED_PRODUCTION: &str = "kraftlint assumes from its name that this cluster is for production. If so, set `deployment = \"prod\"` \
     in kraftlint.toml, which turns on the other production checks too. If its data is disposable, set `deployment = \"dev\"`.";

@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 
 use super::task::{Apply, ToolRun};
-use model::health::CheckKind;
-use model::storage::dirs::Dir;
-use model::{Node, NodeRef};
-use reading::container::Mount;
+use kraftlint_model::health::CheckKind;
+use kraftlint_model::storage::dirs::Dir;
+use kraftlint_model::{Node, NodeRef};
+use kraftlint_reading::container::Mount;
 
 /// A part of a help.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! One line of a script that has the same fault on several machines.
 
 use crate::base::finding::Finding;
-use reading::hash::HashMap;
+use kraftlint_reading::hash::HashMap;
 
 /// Keeps the first finding of each rule at each place, and gives it the nodes of the others.
 pub(crate) fn once_per_place(found: impl IntoIterator<Item = Finding>) -> Vec<Finding> {

@@ -2,9 +2,9 @@
 
 use super::{Blame, Finding};
 use crate::base::diagnostic::Code;
-use knowledge::kafka::version::VersionSet;
-use model::NodeRef;
-use reading::source::Span;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_model::NodeRef;
+use kraftlint_reading::source::Span;
 
 /// What the passes listed in `run/assess.rs` conclude about a finding. A rule only sets a field if it knows better than the pass.
 #[derive(Debug, Clone, Default)]

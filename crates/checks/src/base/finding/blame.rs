@@ -1,8 +1,8 @@
 //! The slip that a finding follows from; see `run/blame/`.
 
 use crate::base::diagnostic::Label;
-use model::NodeRef;
-use reading::source::Span;
+use kraftlint_model::NodeRef;
+use kraftlint_reading::source::Span;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Blame {

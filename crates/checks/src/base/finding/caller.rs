@@ -1,8 +1,8 @@
 //! The client that a finding is about.
 
-use model::connections::Connection;
-use model::{Client, ProcessRef, Tool};
-use reading::source::Span;
+use kraftlint_model::connections::Connection;
+use kraftlint_model::{Client, ProcessRef, Tool};
+use kraftlint_reading::source::Span;
 
 /// A client, until printing gives it the name that baselines store.
 #[derive(Debug, Clone, PartialEq, Eq)]

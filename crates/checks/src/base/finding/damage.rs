@@ -1,7 +1,7 @@
 //! What one finding does to its cluster, where that depends on the case.
 
 use crate::base::diagnostic::traits::Harm;
-use model::NodeRef;
+use kraftlint_model::NodeRef;
 
 #[derive(Debug, Clone)]
 pub(crate) enum Damage {

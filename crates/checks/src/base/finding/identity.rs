@@ -1,8 +1,8 @@
 //! What baselines know a finding by, where that does not follow from its place and its nodes.
 
 use super::Finding;
-use model::NodeRef;
-use reading::source::FileId;
+use kraftlint_model::NodeRef;
+use kraftlint_reading::source::FileId;
 
 /// The exceptions that go into a diagnostic's `BaselineIdentity`. The last three say how older entries describe the same finding.
 #[derive(Debug, Clone, Default)]

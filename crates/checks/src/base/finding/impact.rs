@@ -3,10 +3,10 @@
 use super::{Correction, Damage, Finding, Meant};
 use crate::base::diagnostic::traits::{FoundingCheck, Harm};
 use crate::base::diagnostic::{Effect, Meta, RefusedBy};
-use knowledge::kafka::version::VersionSet;
-use model::Node;
-use model::connections::audience::Audience;
-use reading::source::Span;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_model::Node;
+use kraftlint_model::connections::audience::Audience;
+use kraftlint_reading::source::Span;
 
 /// The consequences of a problem. They start as those on the rule's page, and the rule refines them.
 ///

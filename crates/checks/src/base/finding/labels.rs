@@ -4,9 +4,9 @@ use std::borrow::Cow;
 
 use super::Finding;
 use crate::base::diagnostic::{Label, add_label, trace};
-use knowledge::kafka::setting::Setting;
-use reading::source::Span;
-use reading::text::{Slice, Text};
+use kraftlint_knowledge::kafka::setting::Setting;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{Slice, Text};
 
 /// What a label can point at.
 pub(crate) trait Place {

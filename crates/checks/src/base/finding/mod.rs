@@ -34,12 +34,12 @@ pub(crate) use damage::Damage;
 use identity::IdentityOverrides;
 use impact::FindingImpact;
 pub(crate) use impact::Garbled;
-use knowledge::kafka::placeholder;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_model::{ClusterRef, NodeRef};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Slice;
 pub(crate) use message::Message;
-use model::{ClusterRef, NodeRef};
-use reading::hash::HashSet;
-use reading::source::Span;
-use reading::text::Slice;
 
 /// The list to which checks add their findings.
 pub(crate) type Sink = Vec<Finding>;

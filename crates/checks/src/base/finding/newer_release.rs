@@ -2,7 +2,7 @@
 
 use super::Finding;
 use crate::base::diagnostic::Severity;
-use knowledge::kafka::newer::NewerRelease;
+use kraftlint_knowledge::kafka::newer::NewerRelease;
 
 /// Lowers a finding about a value that may have come with `release`, and says why.
 pub(crate) fn lower_for_release(mut finding: Finding, ceiling: Severity, release: NewerRelease) -> Finding {

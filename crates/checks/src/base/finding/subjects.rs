@@ -3,10 +3,10 @@
 use super::{Caller, Finding};
 use crate::base::diagnostic::MOST_COMPARED;
 use crate::base::diagnostic::concerned::{Kind, Party, SharedCause};
-use model::{ClusterRef, Node, NodeRef};
-use reading::hash::HashSet;
-use reading::source::Span;
-use reading::text::{HOLE, Text};
+use kraftlint_model::{ClusterRef, Node, NodeRef};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{HOLE, Text};
 
 impl Finding {
     /// Adds a Kafka key; the first one added is that of the primary label.

@@ -1,6 +1,6 @@
 //! Advice to do something with a cluster that runs, and not with its files.
 
-use model::Operator;
+use kraftlint_model::Operator;
 
 /// A task for Kafka's tools, and where to find them.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -2,9 +2,9 @@
 
 use crate::base::lookups::links::clusters_at;
 use crate::base::prelude::*;
-use knowledge::neighbour::SPRING;
-use knowledge::neighbour::variables::bare;
-use model::Link;
+use kraftlint_knowledge::neighbour::SPRING;
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_model::Link;
 
 /// The programs beside the brokers of a cluster.
 pub(crate) fn beside<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Neighbour> + use<'m> {

@@ -2,9 +2,9 @@
 
 use crate::base::diagnostic::traits::Harm;
 use crate::base::finding::Damage;
-use knowledge::kafka::setting::Setting;
-use model::{Model, Node, OwnLogin};
-use reading::text::Slice;
+use kraftlint_knowledge::kafka::setting::Setting;
+use kraftlint_model::{Model, Node, OwnLogin};
+use kraftlint_reading::text::Slice;
 
 /// The other side of a connection between nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -6,7 +6,7 @@
 use std::borrow::Cow;
 
 use crate::base::prelude::*;
-use knowledge::kafka::listener::{PROTOCOLS, upper};
+use kraftlint_knowledge::kafka::listener::{PROTOCOLS, upper};
 
 /// A listener that the node opens, or at which a broker connects to its controllers.
 pub(crate) struct Channel<'n> {

@@ -2,8 +2,8 @@
 
 use super::size_limits::number;
 use crate::base::prelude::*;
-use knowledge::neighbour::connect;
-use knowledge::neighbour::variables::{is_message_size_limit, keys_in};
+use kraftlint_knowledge::neighbour::connect;
+use kraftlint_knowledge::neighbour::variables::{is_message_size_limit, keys_in};
 
 /// The key of a producer for the largest message.
 pub(crate) const MAX_REQUEST_SIZE: &str = "max.request.size";

@@ -2,8 +2,8 @@
 //! availability, security or message sizes depend on the lost value, and give a hint otherwise.
 
 use crate::base::prelude::*;
-use knowledge::kafka::synonyms;
-use reading::words::is_listed;
+use kraftlint_knowledge::kafka::synonyms;
+use kraftlint_reading::words::is_listed;
 
 /// A key with one of these words matters.
 const WORDS_AT_STAKE: [&str; 3] = [

@@ -2,8 +2,8 @@
 
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::prelude::*;
-use knowledge::image::Formatting;
-use model::links::{Barrier, Link, Source, Way};
+use kraftlint_knowledge::image::Formatting;
+use kraftlint_model::links::{Barrier, Link, Source, Way};
 
 pub(crate) const VOTERS: &str = "controller.quorum.voters";
 

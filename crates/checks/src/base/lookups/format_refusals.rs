@@ -1,9 +1,9 @@
 //! What `kafka-storage format` refuses, release by release.
 
 use crate::base::prelude::*;
-use knowledge::kafka::storage_tool::{self, Directory, Fault, Kind, Server, Setting, Stored};
-use knowledge::script::Format;
-use model::Meta;
+use kraftlint_knowledge::kafka::storage_tool::{self, Directory, Fault, Kind, Server, Setting, Stored};
+use kraftlint_knowledge::script::Format;
+use kraftlint_model::Meta;
 
 /// The releases whose format tool rejects the directories of `node` before the server gets to them.
 pub(crate) fn notices(node: &Node) -> VersionSet {

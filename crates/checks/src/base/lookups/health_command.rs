@@ -1,7 +1,7 @@
 //! The command of a health check: which Kafka tools it may use, and what decides its result.
 
-use reading::container::Words;
-use reading::text::{HOLE, Text};
+use kraftlint_reading::container::Words;
+use kraftlint_reading::text::{HOLE, Text};
 
 /// The Kafka tools that health checks use, without `.sh`.
 pub(crate) const TOOLS: [&str; 11] = [

@@ -2,7 +2,7 @@
 
 use crate::base::lookups::health_command::{TOOLS, is_one_command, without_exit};
 use crate::base::prelude::*;
-use knowledge::kafka::voter;
+use kraftlint_knowledge::kafka::voter;
 
 /// The command without whose success the check fails.
 pub(crate) fn deciding<'s>(test: &Words, script: &'s Script) -> Option<&'s Command> {

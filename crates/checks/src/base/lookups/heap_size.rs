@@ -1,7 +1,7 @@
 //! The size of a Java heap.
 
 use crate::base::prelude::*;
-use reading::size::Units;
+use kraftlint_reading::size::Units;
 
 pub(crate) const MEBIBYTE: u64 = 1 << 20;
 

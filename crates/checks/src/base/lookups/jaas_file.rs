@@ -1,7 +1,7 @@
 //! The JAAS file without which a node does not start.
 
 use crate::base::prelude::*;
-use model::JaasFile;
+use kraftlint_model::JaasFile;
 
 /// Its path in the container of a node that has a SASL listener, and no login among its settings.
 pub(crate) fn needed_jaas_file<'p>(node: &Node, process: &'p Process) -> Option<&'p str> {

@@ -1,13 +1,13 @@
 //! Which clusters the connections of a neighbour lead to.
 
-use knowledge::neighbour::mirror_maker;
-use model::{Client, ClusterRef, Link, Model, Neighbour, Node, ProcessRef, Resolved};
-use reading::hash::{HashMap, HashSet};
-use reading::source::path;
+use kraftlint_knowledge::neighbour::mirror_maker;
+use kraftlint_model::{Client, ClusterRef, Link, Model, Neighbour, Node, ProcessRef, Resolved};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::path;
 
 /// The hosts in a list of addresses, in lower case; `None` for one that is unknown.
-pub(crate) fn hosts(servers: &reading::text::Text) -> impl Iterator<Item = Option<String>> {
-    knowledge::kafka::voter::bootstrap_servers(servers.slice())
+pub(crate) fn hosts(servers: &kraftlint_reading::text::Text) -> impl Iterator<Item = Option<String>> {
+    kraftlint_knowledge::kafka::voter::bootstrap_servers(servers.slice())
         .into_iter()
         .map(|server| server.address.and_then(|address| address.host.known().map(str::to_lowercase)))
 }

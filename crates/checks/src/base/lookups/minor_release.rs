@@ -1,7 +1,7 @@
 //! The first two numbers of a release.
 
 use crate::base::prelude::*;
-use knowledge::version_number;
+use kraftlint_knowledge::version_number;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct MinorRelease {

@@ -1,7 +1,7 @@
 //! The number that a node has for a key, set or by default.
 
-use knowledge::kafka::setting::Setting;
-use model::Node;
+use kraftlint_knowledge::kafka::setting::Setting;
+use kraftlint_model::Node;
 
 /// What a node has for a key with a number.
 #[derive(Clone, Copy)]

@@ -2,7 +2,7 @@
 
 use super::beside::leads_to;
 use crate::base::prelude::*;
-use knowledge::neighbour::{Created, Topic};
+use kraftlint_knowledge::neighbour::{Created, Topic};
 
 /// The replication factor that the program asks for; `None` if it is unknown or does not matter here.
 pub(crate) fn factor<'n>(

@@ -1,8 +1,8 @@
 //! A login with SCRAM, compared with the users that the commands in the files create.
 
 use crate::base::prelude::*;
-use knowledge::kafka::placeholder;
-use knowledge::script::ScramUser;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_knowledge::script::ScramUser;
 
 /// How a user is created differently from its login.
 #[derive(Clone, Copy)]

@@ -1,7 +1,7 @@
 //! The size limits of brokers and topics.
 
 use crate::base::prelude::*;
-use model::Topic;
+use kraftlint_model::Topic;
 
 /// The key of a broker for the largest message.
 pub(crate) const MESSAGE_MAX_BYTES: &str = "message.max.bytes";

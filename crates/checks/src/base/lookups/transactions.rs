@@ -1,9 +1,9 @@
 //! Signs that a program of a cluster uses transactions.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::KSQLDB;
-use knowledge::neighbour::variables::bare;
-use model::Feature;
+use kraftlint_knowledge::neighbour::KSQLDB;
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_model::Feature;
 
 /// The place at which a program asks for them.
 pub(crate) fn user(cx: &OneCluster<'_>) -> Option<Span> {

@@ -1,11 +1,11 @@
 //! The static voter lists of nodes, and where their addresses lead.
 
-use knowledge::kafka::address::is_loopback;
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::voter::{Voter, Voters};
-use model::quorum::Address;
-use model::{Model, Node, Resolved, Through};
-use reading::hash::HashSet;
+use kraftlint_knowledge::kafka::address::is_loopback;
+use kraftlint_knowledge::kafka::setting::Setting;
+use kraftlint_knowledge::kafka::voter::{Voter, Voters};
+use kraftlint_model::quorum::Address;
+use kraftlint_model::{Model, Node, Resolved, Through};
+use kraftlint_reading::hash::HashSet;
 
 /// A node with its voter list.
 pub(crate) struct Listed<'m> {

@@ -6,9 +6,9 @@
 use crate::base::lookups::minor_release::MinorRelease;
 use crate::base::prelude::*;
 use crate::base::wording::form::Form;
-use knowledge::kafka::synonyms;
-use knowledge::strimzi;
-use model::inputs::Takes;
+use kraftlint_knowledge::kafka::synonyms;
+use kraftlint_knowledge::strimzi;
+use kraftlint_model::inputs::Takes;
 
 /// What becomes of a node, the least first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -4,7 +4,7 @@
 
 use super::bitnami_release::{key, release_of};
 use crate::base::prelude::*;
-use knowledge::bitnami_chart::Version;
+use kraftlint_knowledge::bitnami_chart::Version;
 
 /// Two lists that the scripts pair by position.
 pub(crate) struct Logins {

@@ -1,7 +1,7 @@
 //! The release of Bitnami's chart that makes a node, and the keys of its values.
 
 use crate::base::prelude::*;
-use model::BitnamiRelease;
+use kraftlint_model::BitnamiRelease;
 
 /// The release whose values make `node`.
 pub(crate) fn release_of<'m>(model: &'m Model, node: &Node) -> Option<&'m BitnamiRelease> {

@@ -1,6 +1,6 @@
 //! Where Docker, Swarm and Kubernetes treat the container of a node differently.
 
-use model::{Deployment, Model, Node, Platform, ProcessRef};
+use kraftlint_model::{Deployment, Model, Node, Platform, ProcessRef};
 
 /// Without a `hostname`, Docker uses the id of the container. A pod has its own name.
 pub(crate) fn is_named_by_id(model: &Model, node: &Node) -> bool {

@@ -1,7 +1,7 @@
 //! Which files a platform must be able to read before it starts a node.
 
 use crate::base::prelude::*;
-use reading::source::Sources;
+use kraftlint_reading::source::Sources;
 
 /// Compose reads all files of a project or none, and kubectl each manifest by itself. Any manifest beside the
 /// resource of an operator may have its pools.

@@ -2,9 +2,9 @@
 //!
 //! Source: strimzi-kafka-operator `KafkaRoller.java` and `KafkaConfigurationDiff.java`.
 
-use knowledge::kafka::version::VersionSet;
-use model::{Member, Model, Node, Operator};
-use reading::state::State;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_model::{Member, Model, Node, Operator};
+use kraftlint_reading::state::State;
 
 /// Does the node get an image although its files name none?
 pub(crate) fn operator_chooses_image(node: &Node) -> bool {

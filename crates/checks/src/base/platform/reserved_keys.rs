@@ -1,7 +1,7 @@
 //! The keys that nothing but an operator can set.
 
 use crate::base::prelude::*;
-use model::Operator;
+use kraftlint_model::Operator;
 
 /// Of the keys of the founding checks, Strimzi only lets its users set the size limit.
 pub(crate) fn has(node: &Node, key: &str) -> bool {

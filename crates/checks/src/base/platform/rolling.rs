@@ -2,11 +2,11 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::form::Form;
-use knowledge::image::LogDirs;
-use model::change::NodeChange;
-use model::storage::disks::{DataDir, Disk};
-use model::storage::keeper::Keeper;
-use reading::container::MountKind;
+use kraftlint_knowledge::image::LogDirs;
+use kraftlint_model::change::NodeChange;
+use kraftlint_model::storage::disks::{DataDir, Disk};
+use kraftlint_model::storage::keeper::Keeper;
+use kraftlint_reading::container::MountKind;
 
 /// Nobody takes care to keep a node running if a restart loses its data anyway.
 pub(crate) fn is_meant_to_last(model: &Model, node: &Node) -> bool {

@@ -3,9 +3,9 @@
 //! Sources: kubernetes.io/docs/reference/kubectl/generated/kubectl_apply; helm.sh/docs/helm/helm_upgrade.
 
 use crate::base::prelude::*;
-use model::VariantKind;
-use model::deployer::Deployer;
-use reading::source::Sources;
+use kraftlint_model::VariantKind;
+use kraftlint_model::deployer::Deployer;
+use kraftlint_reading::source::Sources;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Applier<'m> {

@@ -20,7 +20,7 @@ use super::target::{AS_STARTED, ComposeCall, option_words, scale_to_zero};
 use crate::base::context::revision::Revision;
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
-use reading::source::Sources;
+use kraftlint_reading::source::Sources;
 
 pub(super) fn word(cx: &Context<'_>, node: NodeRef, step: Apply) -> String {
     let Some(node) = cx.model.node(node) else { return String::new() };

@@ -7,8 +7,8 @@ use crate::base::english::sentence;
 use crate::base::finding::advice::NewValues;
 use crate::base::platform::bitnami_release::{key, release_of};
 use crate::base::prelude::*;
-use knowledge::bitnami_chart::{self, Version};
-use model::BitnamiRelease;
+use kraftlint_knowledge::bitnami_chart::{self, Version};
+use kraftlint_model::BitnamiRelease;
 
 pub(crate) fn word(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPart> {
     let Some(release) = release_of(cx.model, node) else { return Vec::new() };

@@ -2,8 +2,8 @@
 
 use crate::base::platform::bitnami_release::{key, release_of};
 use crate::base::prelude::*;
-use knowledge::bitnami_chart::{self, Version};
-use model::BitnamiRelease;
+use kraftlint_knowledge::bitnami_chart::{self, Version};
+use kraftlint_model::BitnamiRelease;
 
 /// The sentence for a finding whose advice is only prose. The platform words all other advice itself.
 pub(crate) fn key_in_values(model: &Model, finding: &Finding) -> Option<String> {

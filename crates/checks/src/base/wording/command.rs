@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use crate::base::shell_word::quoted;
-use reading::text::HOLE;
+use kraftlint_reading::text::HOLE;
 
 /// What to put in place of each blank.
 const BLANKS: &[(&str, &str)] = &[
@@ -80,7 +80,7 @@ pub(crate) fn explained(text: String) -> String {
     let prose = || parts(0).flat_map(|part| part.split(is_gap));
 
     let mut parts = Vec::new();
-    for word in reading::sort::distinct(code) {
+    for word in kraftlint_reading::sort::distinct(code) {
         if let Some((blank, meaning)) = BLANKS.iter().find(|(blank, _)| *blank == word)
             && !prose().any(|own| own == word)
         {

@@ -2,7 +2,7 @@
 
 use crate::base::advice::notation::Notation;
 use crate::base::english::join_names;
-use model::{Node, Operator, Platform};
+use kraftlint_model::{Node, Operator, Platform};
 
 /// The words of one platform.
 pub(crate) struct Wording {

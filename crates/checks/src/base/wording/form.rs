@@ -1,7 +1,7 @@
 //! The forms in which people write a cluster. Advice differs for each of them.
 
 use crate::base::context::Context;
-use model::{Model, Node, Operator, Platform, Variant, VariantKind};
+use kraftlint_model::{Model, Node, Operator, Platform, Variant, VariantKind};
 
 /// What the user edits to change a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

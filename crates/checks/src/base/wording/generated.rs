@@ -4,8 +4,8 @@ use super::form::Form;
 use super::manuals::CONFLUENT_QUORUM;
 use crate::base::platform::bitnami_release::release_of;
 use crate::base::prelude::*;
-use knowledge::bitnami_chart::{self, Version};
-use model::BitnamiRelease;
+use kraftlint_knowledge::bitnami_chart::{self, Version};
+use kraftlint_model::BitnamiRelease;
 
 /// A part of a node that its platform may write.
 #[derive(Clone, Copy)]

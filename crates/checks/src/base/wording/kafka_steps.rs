@@ -15,10 +15,10 @@ use crate::base::lookups::minor_release::MinorRelease;
 use crate::base::lookups::voter_lists::lone_voter;
 use crate::base::platform::rolling::is_erased_by_restart;
 use crate::base::prelude::*;
-use knowledge::kafka::cluster_id::IdValue;
-use knowledge::script::Format;
-use model::change::NodeChange;
-use model::storage::disks::DataDir;
+use kraftlint_knowledge::kafka::cluster_id::IdValue;
+use kraftlint_knowledge::script::Format;
+use kraftlint_model::change::NodeChange;
+use kraftlint_model::storage::disks::DataDir;
 
 const WITHOUT_VOTERS: &str = "--no-initial-controllers";
 pub(super) const IF_USED_BEFORE: &str = "If a node has used the data directory before, first read its meta.properties: \

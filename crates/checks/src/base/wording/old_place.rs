@@ -7,8 +7,8 @@ use crate::base::advice::assignments::Assignments;
 use crate::base::changes::view::Pair;
 use crate::base::english::sentence;
 use crate::base::prelude::*;
-use knowledge::image::LogDirs;
-use model::storage::disks::{DataDir, Disk};
+use kraftlint_knowledge::image::LogDirs;
+use kraftlint_model::storage::disks::{DataDir, Disk};
 
 /// The edits that lead the later node to `from` again. Their first sentence starts with `lead`, which may be empty.
 pub(crate) fn keep(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, lead: &str) -> Advice {

@@ -11,8 +11,8 @@ use super::target::{AS_STARTED, ComposeCall, option_words};
 use crate::base::context::revision::Revision;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
-use model::storage::disks::DataDir;
-use model::storage::keeper::Keeper;
+use kraftlint_model::storage::disks::DataDir;
+use kraftlint_model::storage::keeper::Keeper;
 
 /// A partition folder proves nothing: a node that never served has them too, with empty segments.
 const WITH_MESSAGES: &str = "-name '*.log' -size +0 ! -path '*/__cluster_metadata-0/*'";

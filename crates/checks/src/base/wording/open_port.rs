@@ -3,7 +3,7 @@
 use crate::base::diagnostic::HelpPart;
 use crate::base::finding::advice::PortToOpen;
 use crate::base::prelude::*;
-use model::Platform;
+use kraftlint_model::Platform;
 
 pub(super) fn word(cx: &Context<'_>, port: &PortToOpen) -> Vec<HelpPart> {
     let &PortToOpen { node, host_port, container_port, ref replacement } = port;

@@ -12,8 +12,8 @@ use super::save_state::preamble::is_name;
 use crate::base::english::capitalized;
 use crate::base::finding::task::{Shell, Task, ToolRun, Tools};
 use crate::base::shell_word::quoted;
-use model::Operator;
-use reading::source::path;
+use kraftlint_model::Operator;
+use kraftlint_reading::source::path;
 
 pub(super) fn word(ToolRun { tools, lead, task }: &ToolRun) -> String {
     let words = match tools.operator {

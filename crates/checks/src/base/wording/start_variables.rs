@@ -8,9 +8,9 @@ use crate::base::diagnostic::{Secrets, mask};
 use crate::base::english::join_all;
 use crate::base::prelude::*;
 use crate::base::shell_word::quoted;
-use model::start_environment::{StartEnvironment, StartVariable};
-use reading::source::Sources;
-use reading::text::fits;
+use kraftlint_model::start_environment::{StartEnvironment, StartVariable};
+use kraftlint_reading::source::Sources;
+use kraftlint_reading::text::fits;
 
 /// The variables of Compose that an option replaces.
 const OPTIONS: [(&str, &str); 3] =

@@ -3,10 +3,10 @@
 use super::form::Form;
 use crate::base::platform::operators::operator_chooses_image;
 use crate::base::prelude::*;
-use model::{BitnamiRelease, Lack};
-use reading::compose::Problem;
-use reading::gap::{Gap, GapCause};
-use reading::jinja;
+use kraftlint_model::{BitnamiRelease, Lack};
+use kraftlint_reading::compose::Problem;
+use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_reading::jinja;
 
 /// Why a setting is not known.
 pub(crate) const HAS_HOLE: &str = "due to a placeholder that kraftlint cannot resolve";

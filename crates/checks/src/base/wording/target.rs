@@ -4,8 +4,8 @@ use super::command::{kubectl, object_name, path_or};
 use super::start_variables::{NodeStarts, StartVariables};
 use crate::base::platform::rolling::workload;
 use crate::base::prelude::*;
-use reading::compose::{self, Basis};
-use reading::source::Sources;
+use kraftlint_reading::compose::{self, Basis};
+use kraftlint_reading::source::Sources;
 
 /// Goes with all commands of Compose. With other options, a node may get other, empty disks.
 pub(super) const AS_STARTED: &str = "with the options that the cluster was started with";

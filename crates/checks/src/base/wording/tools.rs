@@ -7,7 +7,7 @@ use crate::base::changes::view::Pair;
 use crate::base::finding::task::{Shell, ToolRun};
 use crate::base::lookups::inherited_ports::{VARIABLES, opener};
 use crate::base::prelude::*;
-use model::Operator;
+use kraftlint_model::Operator;
 
 const HEAP: &str = "KAFKA_HEAP_OPTS";
 
@@ -166,7 +166,7 @@ fn best_listener(
     let mut listeners = node.advertised_listeners();
     listeners.retain(is_allowed);
     let inter_broker = node.inter_broker();
-    let inter_broker = inter_broker.as_ref().map(model::InterBroker::name);
+    let inter_broker = inter_broker.as_ref().map(kraftlint_model::InterBroker::name);
 
     match node.member.as_ref().map(|member| member.operator) {
         // Only Strimzi's own components have a certificate for that listener.
@@ -186,7 +186,7 @@ fn best_listener(
 /// nowhere.
 fn is_reachable_inside(node: &Node, one: &AdvertisedListener<'_>) -> bool {
     let inter_broker = node.inter_broker();
-    let inter_broker = inter_broker.as_ref().map(model::InterBroker::name);
+    let inter_broker = inter_broker.as_ref().map(kraftlint_model::InterBroker::name);
     if Some(one.opened.name) == inter_broker {
         return true;
     }

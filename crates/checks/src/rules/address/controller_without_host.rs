@@ -6,7 +6,7 @@
 use crate::base::lookups::health_target::{Asked, asked};
 use crate::base::platform::containers::is_named_by_id;
 use crate::base::prelude::*;
-use model::links::asked;
+use kraftlint_model::links::asked;
 
 /// A controller whose listener has no host, at a published port.
 struct Nameless<'m> {

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use model::connections::audience::Audience;
+use kraftlint_model::connections::audience::Audience;
 
 /// A broker that advertises a certain address.
 struct Advertiser<'m> {
@@ -159,7 +159,7 @@ fn of_copies(cx: &Context<'_>, one: &Advertiser<'_>, count: usize, is_between: b
     let AdvertisedListener { setting, listener, opened } = &one.advertised;
     let (entry, workload) = (listener.entry, mention(cx.model.workload_name(one.node)));
     let names = cx.process_of(one.node).into_iter().flat_map(|process| process.instance.aliases());
-    let own = format!("{}.", reading::source::path::file_name(&one.node.name));
+    let own = format!("{}.", kraftlint_reading::source::path::file_name(&one.node.name));
     let service = names.filter_map(|name| name.as_str().strip_prefix(&own)).next().unwrap_or("<Service>");
     let (severity, help) = match is_between {
         true => (

@@ -5,8 +5,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::prelude::*;
-use model::EndpointKind;
-use model::Networking;
+use kraftlint_model::{EndpointKind, Networking};
 
 pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut hosts: BTreeMap<&str, Ports<'_>> = BTreeMap::new();

@@ -3,7 +3,7 @@
 //! Source: moby `daemon/daemon_unix.go`, which drops them with a warning.
 
 use crate::base::prelude::*;
-use model::Networking;
+use kraftlint_model::Networking;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node: &Node = cx.node;

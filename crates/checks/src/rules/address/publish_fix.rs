@@ -2,7 +2,7 @@
 
 use crate::base::advice::{new_lines, port_entries};
 use crate::base::prelude::*;
-use model::is_local;
+use kraftlint_model::is_local;
 
 /// Says how to publish the container's port `target` as `port`. If that `is_for_host` alone, a loopback address stays.
 pub(super) fn how_to_publish(

@@ -2,7 +2,7 @@
 
 use crate::base::lookups::projects::in_one_project;
 use crate::base::prelude::*;
-use model::is_local;
+use kraftlint_model::is_local;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let meet = meet_inside(cx, cx.cluster);

@@ -4,7 +4,7 @@ use std::net::Ipv4Addr;
 
 use crate::base::faults::foreign_address::finding;
 use crate::base::prelude::*;
-use reading::compose::Network;
+use kraftlint_reading::compose::Network;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

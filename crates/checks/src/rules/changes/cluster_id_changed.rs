@@ -9,8 +9,8 @@ use crate::base::changes::view::Pair;
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
 use crate::base::wording::generated::{Part, input_of};
-use knowledge::kafka::cluster_id::{self, ClusterId, IdSource};
-use model::storage::disks::DataDir;
+use kraftlint_knowledge::kafka::cluster_id::{self, ClusterId, IdSource};
+use kraftlint_model::storage::disks::DataDir;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let repairs = Repairs::of(cx);

@@ -1,9 +1,9 @@
 //! The cluster id on the disk of a node, and the one that it is formatted with.
 
 use crate::base::prelude::*;
-use knowledge::image::MissingId;
-use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
-use knowledge::kafka::placeholder;
+use kraftlint_knowledge::image::MissingId;
+use kraftlint_knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::placeholder;
 
 /// The id that a disk was formatted with.
 pub(super) enum DiskId<'m> {

@@ -3,8 +3,8 @@
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::base::wording::old_place::without_guess;
-use model::storage::disks::{DataDir, Disk};
-use model::storage::mounts::is_at_or_below;
+use kraftlint_model::storage::disks::{DataDir, Disk};
+use kraftlint_model::storage::mounts::is_at_or_below;
 
 const ROOT: u32 = 0;
 

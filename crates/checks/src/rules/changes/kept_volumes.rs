@@ -2,7 +2,7 @@
 
 use crate::base::context::revision::Revision;
 use crate::base::prelude::*;
-use model::storage::disks::Disk;
+use kraftlint_model::storage::disks::Disk;
 
 /// Drops what KL306 says about the owner that Docker gives a new volume.
 pub(crate) fn forget_owners(found: &mut Sink, before: &Revision, model: &Model) {

@@ -2,8 +2,8 @@
 
 use crate::base::changes::view::{ChangedDirs, Pair};
 use crate::base::prelude::*;
-use knowledge::image::Formatting;
-use knowledge::script::Format;
+use kraftlint_knowledge::image::Formatting;
+use kraftlint_knowledge::script::Format;
 
 /// What the format step of a node does if only some of its directories are formatted.
 enum FormatStep {

@@ -9,7 +9,7 @@ use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
 use crate::base::wording::generated::{Part, input_of};
-use model::storage::disks::DataDir;
+use kraftlint_model::storage::disks::DataDir;
 
 const WHY: &str = "Kafka only starts with the id that is in its meta.properties.";
 

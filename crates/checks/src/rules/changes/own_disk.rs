@@ -7,9 +7,9 @@ use crate::base::changes::view::Pair;
 use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::platform::rolling::{compose_name, is_erased_by_restart, leaves_container_data};
 use crate::base::prelude::*;
-use model::storage::disks::DataDir;
-use model::storage::keeper::Keeper;
-use reading::source::Sources;
+use kraftlint_model::storage::disks::DataDir;
+use kraftlint_model::storage::keeper::Keeper;
+use kraftlint_reading::source::Sources;
 
 /// What the `meta.properties` of a node says.
 pub(super) struct StoredIds<'m> {

@@ -8,7 +8,7 @@ use crate::base::lookups::dynamic_quorum::{SERVERS, VOTERS, bootstrap_servers};
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::prelude::*;
 use crate::base::wording::generated::choose_quorum;
-use knowledge::script::Format;
+use kraftlint_knowledge::script::Format;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let repairs = Repairs::of(cx);

@@ -3,7 +3,7 @@
 use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::prelude::*;
 use crate::base::wording::on_disk::{list_contents, read_ids};
-use model::storage::disks::DataDir;
+use kraftlint_model::storage::disks::DataDir;
 
 /// For a new place that is certainly empty.
 pub(super) const EVEN_AS_UNDO: &str = "even if this change undoes a mistake";

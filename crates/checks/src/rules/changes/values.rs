@@ -3,7 +3,7 @@
 use super::together::Found;
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
-use knowledge::kafka::synonyms;
+use kraftlint_knowledge::kafka::synonyms;
 
 /// The number that is in effect for a key.
 pub(crate) struct Number<'m> {

@@ -5,7 +5,7 @@ use crate::base::lookups::numbers::{Number, number};
 use crate::base::lookups::size_limits::brokers;
 use crate::base::lookups::transactions;
 use crate::base::prelude::*;
-use model::Feature;
+use kraftlint_model::Feature;
 
 /// A client's timeout, and a limit of the brokers.
 struct Rule {

@@ -4,9 +4,9 @@
 //! part of the JVM, so PLAIN works with any module that has a user and a password.
 
 use crate::base::prelude::*;
-use knowledge::kafka::jaas;
-use knowledge::neighbour::login::{Credentials, Login, Own, Used};
-use model::Link;
+use kraftlint_knowledge::kafka::jaas;
+use kraftlint_knowledge::neighbour::login::{Credentials, Login, Own, Used};
+use kraftlint_model::Link;
 
 /// The modules of Kafka, and the mechanism to write with each.
 const MODULES: [(&str, &str); 3] = [

@@ -109,6 +109,6 @@ fn may_be_in_class_path(node: &Node, mount: &Mount) -> bool {
 /// True for a class that is neither Kafka's nor Java's.
 fn is_foreign(class: Slice<'_>) -> bool {
     const OWN: [&str; 5] = ["org.apache.kafka.", "kafka.", "java.", "javax.", "io.confluent.telemetry."];
-    let is_name = class.known().is_some_and(knowledge::kafka::class::is_name);
+    let is_name = class.known().is_some_and(kraftlint_knowledge::kafka::class::is_name);
     is_name && !starts_with_any(class.as_str(), &OWN)
 }

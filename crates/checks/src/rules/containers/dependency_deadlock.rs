@@ -2,7 +2,7 @@
 
 use crate::base::lookups::health_command::{TOOLS, is_one_command};
 use crate::base::prelude::*;
-use reading::compose::Dependency;
+use kraftlint_reading::compose::Dependency;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(judge(cx));

@@ -3,7 +3,7 @@
 //! Source: the download page of Kafka (apache/kafka-site#194, #624, #638 and #809).
 
 use crate::base::prelude::*;
-use model::Download;
+use kraftlint_model::Download;
 
 const ARCHIVE: &str = "archive.apache.org/dist/kafka/";
 

@@ -4,7 +4,7 @@
 
 use crate::base::platform::containers::restarts_same_container;
 use crate::base::prelude::*;
-use knowledge::script::{ClusterId, Format};
+use kraftlint_knowledge::script::{ClusterId, Format};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

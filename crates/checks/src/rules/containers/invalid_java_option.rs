@@ -4,9 +4,9 @@
 
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
-use knowledge::kafka::placeholder;
-use model::ScriptFile;
-use reading::size::Units;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_model::ScriptFile;
+use kraftlint_reading::size::Units;
 
 /// `-XX` options that no longer exist: the first Java release with long-term support that refuses them, and the start of their names.
 const REMOVED: [(u32, &[&str]); 2] = [

@@ -3,7 +3,7 @@
 use crate::base::lookups::heap_size::{MEBIBYTE, heap, heap_of, new_heap, shown};
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
-use knowledge::neighbour::{Parser, connect};
+use kraftlint_knowledge::neighbour::{Parser, connect};
 
 /// What Kafka's JVM needs besides the heap, at the very least: classes, threads, buffers and the collector's own data.
 const OVERHEAD: u64 = 192 * MEBIBYTE;

@@ -2,8 +2,8 @@
 
 use crate::base::lookups::projects::is_only_for_scripts;
 use crate::base::prelude::*;
-use model::launch::{IgnoredKey, IgnoredOption, StackDeploy};
-use reading::compose::{ComposeOnly, Feature, Starts};
+use kraftlint_model::launch::{IgnoredKey, IgnoredOption, StackDeploy};
+use kraftlint_reading::compose::{ComposeOnly, Feature, Starts};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for project in cx.model.deployments.refs() {

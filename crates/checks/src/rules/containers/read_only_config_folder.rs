@@ -3,7 +3,7 @@
 //! Source: confluentinc/kafka-images `configure` ("dub path /etc/kafka/ writable"); apache/kafka `docker/jvm/launch` and `KafkaDockerWrapper`.
 
 use crate::base::prelude::*;
-use knowledge::image::WrittenFolders;
+use kraftlint_knowledge::image::WrittenFolders;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -4,9 +4,9 @@
 
 use crate::base::lookups::health_command::TOOLS;
 use crate::base::prelude::*;
-use knowledge::image;
-use knowledge::kafka::version::Parts;
-use knowledge::spelling::is_near;
+use kraftlint_knowledge::image;
+use kraftlint_knowledge::kafka::version::Parts;
+use kraftlint_knowledge::spelling::is_near;
 
 /// The tools, the option, the first release without it, and what to write instead.
 type Row = (&'static [&'static str], &'static str, Parts, &'static str);

@@ -3,7 +3,7 @@
 //! Source: compose-go `types/project.go` (profiles).
 
 use crate::base::prelude::*;
-use model::Start;
+use kraftlint_model::Start;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for start in cx.model.compose_starts().filter(|start| !start.is_stack) {

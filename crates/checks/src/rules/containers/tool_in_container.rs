@@ -7,7 +7,7 @@ use super::broken_healthcheck::inherited::{Taken, taken};
 use super::tool_not_in_image::{Misnamed, misnamed};
 use crate::base::lookups::health_target::{Asked, asked, tool};
 use crate::base::prelude::*;
-use model::connections::{Route, on_port};
+use kraftlint_model::connections::{Route, on_port};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.iter() {
@@ -79,7 +79,8 @@ fn may_clear(cx: &Context<'_>, node: &Node, script: &Script, name: &str) -> bool
 
 /// A script may be for another image: `image: ${IMAGE:-apache/kafka}`, or that of a chart that was not read.
 fn has_any_image(cx: &Context<'_>, node: &Node) -> bool {
-    let mut charts = cx.model.unread.iter().filter(|unread| matches!(unread.form, model::Form::Chart(_)));
+    let mut charts =
+        cx.model.unread.iter().filter(|unread| matches!(unread.form, kraftlint_model::Form::Chart(_)));
     if cx.model.is_pod(node) && charts.any(|chart| cx.concerns(chart.span.file, node)) {
         return true;
     }

@@ -1,7 +1,7 @@
 //! KL626: a container that runs a Kafka tool under a name that its image does not know.
 
 use crate::base::prelude::*;
-use knowledge::image;
+use kraftlint_knowledge::image;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let processes = cx.deployment.processes.iter().filter(|s| s.build.is_none() && !s.workload().is_template);

@@ -4,7 +4,7 @@
 
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
-use model::EnvEntry;
+use kraftlint_model::EnvEntry;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for (at, deployment) in cx.model.deployments.entries() {

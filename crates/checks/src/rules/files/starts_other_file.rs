@@ -2,7 +2,7 @@
 
 use crate::base::finding::alike;
 use crate::base::prelude::*;
-use knowledge::script::ServerStart;
+use kraftlint_knowledge::script::ServerStart;
 
 pub(super) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let without_playbook = cx.members().filter(|node| node.host.is_none());

@@ -3,8 +3,8 @@
 use crate::base::diagnostic::mask::message;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use model::{Form, Unread};
-use reading::gap::Gap;
+use kraftlint_model::{Form, Unread};
+use kraftlint_reading::gap::Gap;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for unread in &cx.model.unread {

@@ -1,8 +1,8 @@
 //! The cluster id that a node ends up with, where it comes from, and how ids are compared.
 
 use crate::base::prelude::*;
-use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
-use knowledge::kafka::placeholder;
+use kraftlint_knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::placeholder;
 
 /// Where the id comes from, as findings put it.
 pub(crate) fn source(id: &ClusterId) -> &'static str {

@@ -3,8 +3,8 @@
 use super::cluster_ids::effective;
 use crate::base::advice::existing_data::OTHER_CLUSTER_ID;
 use crate::base::prelude::*;
-use knowledge::kafka::cluster_id::IdValue;
-use reading::jinja::{StandIn, StandInKind};
+use kraftlint_knowledge::kafka::cluster_id::IdValue;
+use kraftlint_reading::jinja::{StandIn, StandInKind};
 
 pub(super) const HELP: &str = "Nodes with different cluster ids reject each other (INCONSISTENT_CLUSTER_ID). Run kafka-storage \
      random-uuid once, and use the result as the cluster id of every node.";

@@ -1,8 +1,8 @@
 //! KL132: an id that is not a 16-byte UUID in URL-safe base64. `kafka-storage format` checks this up to 3.6.
 
 use crate::base::prelude::*;
-use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
-use knowledge::kafka::placeholder::is_blanked;
+use kraftlint_knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::placeholder::is_blanked;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;

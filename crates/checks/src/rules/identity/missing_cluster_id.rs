@@ -6,8 +6,8 @@ use super::cluster_ids::effective;
 use crate::base::advice::existing_data::OTHER_CLUSTER_ID;
 use crate::base::advice::new_lines;
 use crate::base::prelude::*;
-use knowledge::image::MissingId;
-use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::image::MissingId;
+use kraftlint_knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;

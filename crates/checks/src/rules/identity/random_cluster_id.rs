@@ -3,8 +3,8 @@
 use super::generated_ids::HELP;
 use crate::base::advice::existing_data::OTHER_CLUSTER_ID;
 use crate::base::prelude::*;
-use knowledge::kafka::cluster_id::{ClusterId, IdValue};
-use knowledge::script::Format;
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdValue};
+use kraftlint_knowledge::script::Format;
 
 pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
     in_own_commands(cx).or_else(|| in_shared_script(cx))

@@ -5,8 +5,8 @@
 use super::cluster_ids::source;
 use crate::base::lookups::format_refusals;
 use crate::base::prelude::*;
-use knowledge::kafka::cluster_id::{IdSource, IdValue};
-use model::Meta;
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
+use kraftlint_model::Meta;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -120,7 +120,7 @@ fn one(cx: &OneNode<'_>, meta: &Meta, out: &mut Sink) {
     }
 
     // Bitnami's scripts use the id on the disk and ignore the variable.
-    if node.image.family() == knowledge::image::Family::Bitnami {
+    if node.image.family() == kraftlint_knowledge::image::Family::Bitnami {
         return;
     }
 
@@ -129,7 +129,7 @@ fn one(cx: &OneNode<'_>, meta: &Meta, out: &mut Sink) {
         && let (Some(a), IdValue::Known(value)) = (stored.known(), &id.value)
     {
         let wanted = value.known().map(str::trim);
-        let canonical = wanted.and_then(|w| knowledge::kafka::cluster_id::canonical(w).ok());
+        let canonical = wanted.and_then(|w| kraftlint_knowledge::kafka::cluster_id::canonical(w).ok());
         if wanted.is_some_and(|w| w != a.trim()) && canonical.as_deref() != Some(a.trim()) {
             // The format command of the image compares the ids, not the server. `format_command` covers commands in the files.
             let finding = Finding::at(

@@ -6,8 +6,8 @@
 use super::bitnami_2023;
 use super::node_settings::{has, is_blank};
 use crate::base::prelude::*;
-use knowledge::kafka::version::Parts;
-use model::Entry;
+use kraftlint_knowledge::kafka::version::Parts;
+use kraftlint_model::Entry;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -196,7 +196,7 @@ fn plaintext(node: &Node) -> Option<(VersionSet, Finding)> {
     let old = union(&old);
     let is_secured = ["listeners", "listener.security.protocol.map"].iter().any(|key| {
         let value = node.settings.get(key).map_or("", |s| s.value.as_str());
-        value.contains("SSL") || value.contains("SASL") || value.contains(reading::text::HOLE)
+        value.contains("SSL") || value.contains("SASL") || value.contains(kraftlint_reading::text::HOLE)
     });
     if !node.versions.within(old) || is_secured || node.variable(NAME).is_some_and(|(_, v)| !is_blank(v)) {
         return None;

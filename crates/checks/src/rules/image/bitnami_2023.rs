@@ -4,7 +4,7 @@
 
 use super::node_settings::has;
 use crate::base::prelude::*;
-use knowledge::image::bitnami_scripts::Scripts;
+use kraftlint_knowledge::image::bitnami_scripts::Scripts;
 
 const ID: &str = "KAFKA_CFG_NODE_ID";
 

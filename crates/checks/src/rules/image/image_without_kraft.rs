@@ -59,7 +59,7 @@ fn finding(
     what: &str,
     help: &'static str,
     severity: Severity,
-    image: &reading::text::Text,
+    image: &kraftlint_reading::text::Text,
 ) -> Finding {
     Finding::at(Code::KL605, image.slice(), format!("{what}, so {node} does not start"))
         .label("no KRaft mode in this image")

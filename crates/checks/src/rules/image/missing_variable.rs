@@ -5,8 +5,8 @@ use super::whole_node;
 use crate::base::advice::assignments::Assignments;
 use crate::base::advice::listener_plan::{ListenerPlan, own_voter_port};
 use crate::base::prelude::*;
-use knowledge::image::demand::{Demand, When};
-use model::Entry;
+use kraftlint_knowledge::image::demand::{Demand, When};
+use kraftlint_model::Entry;
 
 /// What Confluent's images need in KRaft mode.
 const KRAFT: &str = "KAFKA_PROCESS_ROLES, KAFKA_NODE_ID, KAFKA_CONTROLLER_QUORUM_VOTERS, KAFKA_CONTROLLER_LISTENER_NAMES, \

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::bitnami::legacy_image;
-use knowledge::image;
+use kraftlint_knowledge::image;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     // Each image of a project gets one finding per rule.

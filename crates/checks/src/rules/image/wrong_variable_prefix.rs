@@ -3,10 +3,10 @@
 use super::node_settings::{has, is_blank, lacking};
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
-use knowledge::image::style;
-use knowledge::image::variable::without_prefix;
-use knowledge::spelling::is_slip;
-use model::Entry;
+use kraftlint_knowledge::image::style;
+use kraftlint_knowledge::image::variable::without_prefix;
+use kraftlint_knowledge::spelling::is_slip;
+use kraftlint_model::Entry;
 
 /// A variable that does not become the setting that its name suggests.
 struct Lost<'m> {

@@ -3,8 +3,8 @@
 use super::owner::Owner;
 use crate::base::advice::key_spelling::for_own_script;
 use crate::base::prelude::*;
-use knowledge::image::style;
-use reading::text::Edit;
+use kraftlint_knowledge::image::style;
+use kraftlint_reading::text::Edit;
 
 /// A finding about a setting's key.
 pub(super) fn at(code: crate::base::diagnostic::Code, setting: &Setting, message: String) -> Finding {

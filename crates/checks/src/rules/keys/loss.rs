@@ -4,7 +4,7 @@ use super::owner::Owner;
 use crate::base::finding::Meant;
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
-use knowledge::kafka::catalog::Nearest;
+use kraftlint_knowledge::kafka::catalog::Nearest;
 
 /// What the program does instead of what the ignored setting asks for. `None` if that is harmless or unknown.
 pub(super) fn instead(owner: &Owner<'_>, setting: &Setting) -> Option<String> {

@@ -6,7 +6,7 @@ use super::finding::{at, rename, shown};
 use super::owner::{Owner, runs_kraft};
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
-use knowledge::kafka::catalog::{ChangeKind, KeyChange};
+use kraftlint_knowledge::kafka::catalog::{ChangeKind, KeyChange};
 
 /// What a server does with an unknown key.
 const IGNORED: &str = "Kafka silently ignores unknown keys.";

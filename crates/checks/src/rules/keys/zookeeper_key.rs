@@ -7,7 +7,7 @@ use super::finding::{at, shown};
 use super::owner::{Owner, runs_kraft};
 use super::releases;
 use crate::base::prelude::*;
-use knowledge::kafka::catalog::ChangeKind;
+use kraftlint_knowledge::kafka::catalog::ChangeKind;
 
 /// True for a key that KL507 reports.
 pub(super) fn is_one(key: &str) -> bool {

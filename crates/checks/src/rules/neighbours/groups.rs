@@ -2,7 +2,7 @@
 
 use crate::base::lookups::beside::{beside, of_absent_brokers, servers};
 use crate::base::prelude::*;
-use knowledge::neighbour::{Group, karapace};
+use kraftlint_knowledge::neighbour::{Group, karapace};
 
 /// Two programs that can be members of one kind of group, if both run at the same time.
 pub(super) fn pairs<'m>(cx: &OneCluster<'m>) -> Vec<[(&'m Neighbour, &'static Group); 2]> {

@@ -3,7 +3,7 @@
 //! Source: `ConnectorConfig` and `SinkConnectorConfig` of Kafka Connect 4.3.1, which were given each of these.
 
 use crate::base::prelude::*;
-use knowledge::kafka::placeholder;
+use kraftlint_knowledge::kafka::placeholder;
 use regex::Regex;
 
 const TOPICS: &str = "topics";

@@ -3,9 +3,9 @@
 use super::unread_login_setting::{is_misspelt, lookalike};
 use crate::base::lookups::beside::{may_get_elsewhere, may_get_more_variables};
 use crate::base::prelude::*;
-use knowledge::neighbour::login::{Login, Own, Used};
-use knowledge::neighbour::{Scheme, connect, fits};
-use model::Link;
+use kraftlint_knowledge::neighbour::login::{Login, Own, Used};
+use kraftlint_knowledge::neighbour::{Scheme, connect, fits};
+use kraftlint_model::Link;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {

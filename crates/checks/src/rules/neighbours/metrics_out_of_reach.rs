@@ -3,8 +3,8 @@
 use crate::base::lookups::beside::beside;
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
-use knowledge::neighbour::KAFKA_EXPORTER;
-use model::Scrape;
+use kraftlint_knowledge::neighbour::KAFKA_EXPORTER;
+use kraftlint_model::Scrape;
 
 /// A program that asks for metrics.
 struct Caller<'m> {

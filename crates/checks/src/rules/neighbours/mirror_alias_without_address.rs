@@ -1,7 +1,7 @@
 //! KL874: MirrorMaker has the name of a cluster in its list or in a flow, but no address for it.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::mirror_maker;
+use kraftlint_knowledge::neighbour::mirror_maker;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mirrors = cx.model.neighbours.iter().filter(|n| n.program.name == mirror_maker::PROGRAM.name);

@@ -1,9 +1,9 @@
 //! KL819: two MirrorMakers that mirror each other's topics, but call a cluster by different names; and one that has two names for the same cluster.
 
 use crate::base::prelude::*;
-use knowledge::kafka::placeholder;
-use knowledge::neighbour::mirror_maker;
-use model::Link;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_knowledge::neighbour::mirror_maker;
+use kraftlint_model::Link;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let all = cx.model.neighbours.iter().filter(|n| n.program.name == mirror_maker::PROGRAM.name);
@@ -85,7 +85,7 @@ fn loops(a: &Neighbour, b: &Neighbour, x: &Flow<'_>, y: &Flow<'_>) -> Option<Fin
 
 /// Do both connect to one cluster? A plain name such as `kafka` can be another host on each machine.
 fn is_same(a: &Link<'_>, b: &Link<'_>, is_near: bool) -> bool {
-    let known = |text: &reading::text::Text| -> Vec<String> {
+    let known = |text: &kraftlint_reading::text::Text| -> Vec<String> {
         let entries = list::filled(text.slice()).filter_map(|entry| {
             let address = address::host_port(entry)?;
             // Clusters in Confluent Cloud may share an address.

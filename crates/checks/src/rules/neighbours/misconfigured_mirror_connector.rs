@@ -5,7 +5,7 @@
 use std::cell::LazyCell;
 
 use crate::base::prelude::*;
-use knowledge::neighbour::connect;
+use kraftlint_knowledge::neighbour::connect;
 
 const BYTES: &str = "org.apache.kafka.connect.converters.ByteArrayConverter";
 const POLICY: &str = "replication.policy.class";

@@ -5,7 +5,7 @@
 
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
-use knowledge::neighbour::connect::{self, has_own_clients};
+use kraftlint_knowledge::neighbour::connect::{self, has_own_clients};
 
 /// Settings that people give to a worker for the sake of its connectors. Without a prefix, they only reach the worker's own topics.
 const FOR_CONNECTORS: [(Scope, &str); 4] = [

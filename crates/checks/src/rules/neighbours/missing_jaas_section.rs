@@ -3,8 +3,8 @@
 //! Source: `JaasContext` (3.0 … 4.4). A client looks for `KafkaClient`; a broker for `KafkaServer`, or `internal.KafkaServer` for one listener.
 
 use crate::base::prelude::*;
-use knowledge::kafka::jaas;
-use knowledge::neighbour::login::{Login, Used};
+use kraftlint_knowledge::kafka::jaas;
+use kraftlint_knowledge::neighbour::login::{Login, Used};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.neighbours.iter().filter_map(of_program));

@@ -1,5 +1,5 @@
 //! Programs beside the brokers: Connect, Schema Registry, user interfaces, exporters and others. The facts about them are in
-//! [`knowledge::neighbour`].
+//! [`kraftlint_knowledge::neighbour`].
 
 mod client_too_old_for_broker;
 mod connector_converters;

@@ -1,10 +1,10 @@
 //! KL816, KL817, KL801: what the library of an application does not do, according to the files beside its source code.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::library::SPRING_BOOT;
-use knowledge::neighbour::release::is_since;
-use knowledge::version_number::leading_numbers;
-use model::UsedLibrary;
+use kraftlint_knowledge::neighbour::library::SPRING_BOOT;
+use kraftlint_knowledge::neighbour::release::is_since;
+use kraftlint_knowledge::version_number::leading_numbers;
+use kraftlint_model::UsedLibrary;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut brokers = cx.members().filter(|node| node.is_broker()).peekable();

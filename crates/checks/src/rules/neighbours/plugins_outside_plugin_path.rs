@@ -1,7 +1,7 @@
 //! KL821: connectors that are mounted or installed where the Connect worker does not look for them.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::connect;
+use kraftlint_knowledge::neighbour::connect;
 
 /// Confluent's start script puts the jars there on the class path.
 const ON_CLASS_PATH: &str = "/etc/kafka-connect/jars";

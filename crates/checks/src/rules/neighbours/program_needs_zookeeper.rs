@@ -3,10 +3,10 @@
 use crate::base::lookups::beside::beside;
 use crate::base::lookups::links::hosts;
 use crate::base::prelude::*;
-use knowledge::neighbour::{Parser, ZooKeeper, login};
+use kraftlint_knowledge::neighbour::{Parser, ZooKeeper, login};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let is_kraft = |node: &model::Node| {
+    let is_kraft = |node: &kraftlint_model::Node| {
         node.roles().is_some_and(|r| r.broker || r.controller)
             && node.settings.get("zookeeper.connect").is_none()
     };

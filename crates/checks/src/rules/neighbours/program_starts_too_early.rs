@@ -1,7 +1,7 @@
 //! KL827: a program that ends if Kafka does not answer yet, beside a broker that starts at the same time.
 
 use crate::base::prelude::*;
-use reading::compose::Dependency;
+use kraftlint_reading::compose::Dependency;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut seen: HashSet<ProcessRef> = HashSet::default();

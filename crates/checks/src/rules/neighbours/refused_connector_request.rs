@@ -3,8 +3,8 @@
 //! Source: the answers of a worker of Kafka 4.3.1.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::connect;
-use knowledge::script::{Envelope, Request};
+use kraftlint_knowledge::neighbour::connect;
+use kraftlint_knowledge::script::{Envelope, Request};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     // `None` if several have the name.

@@ -5,7 +5,7 @@
 use super::unusable_http_login::demands_login;
 use crate::base::lookups::beside::may_get_elsewhere;
 use crate::base::prelude::*;
-use knowledge::neighbour::{KSQLDB, SPRING, connect};
+use kraftlint_knowledge::neighbour::{KSQLDB, SPRING, connect};
 
 const URL: &str = "schema.registry.url";
 const SOURCE: &str = "basic.auth.credentials.source";

@@ -1,8 +1,8 @@
 //! KL823: a variable that this release of a program no longer reads, because it has another name.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::release::Releases;
-use knowledge::neighbour::{Renamed, connect};
+use kraftlint_knowledge::neighbour::release::Releases;
+use kraftlint_knowledge::neighbour::{Renamed, connect};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {

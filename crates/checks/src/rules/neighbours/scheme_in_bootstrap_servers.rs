@@ -1,8 +1,8 @@
 //! KL817: `PLAINTEXT://kafka:9092` for a program that does not accept a scheme there.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::Scheme;
-use model::Link;
+use kraftlint_knowledge::neighbour::Scheme;
+use kraftlint_model::Link;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {

@@ -1,7 +1,7 @@
 //! KL832, KL833: a listener of a Spring application that has no consumer group, or cannot create its messages.
 
 use crate::base::prelude::*;
-use model::SpringListener;
+use kraftlint_model::SpringListener;
 
 const JSON: [&str; 2] = ["serializer.JsonDeserializer", "serializer.JacksonJsonDeserializer"];
 

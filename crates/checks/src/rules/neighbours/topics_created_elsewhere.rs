@@ -3,8 +3,8 @@
 //! Source: Spring Boot's `PropertiesKafkaConnectionDetails` and `KafkaAutoConfiguration.kafkaAdmin`.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::SPRING;
-use knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::SPRING;
+use kraftlint_knowledge::neighbour::variables::bare;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let springs = || cx.model.neighbours.iter().filter(|neighbour| neighbour.program.name == SPRING);

@@ -2,10 +2,10 @@
 
 use crate::base::lookups::librdkafka::OF_LIBRDKAFKA;
 use crate::base::prelude::*;
-use knowledge::neighbour::login::{Login, Own};
-use knowledge::neighbour::variables::bare;
-use knowledge::spelling;
-use model::Link;
+use kraftlint_knowledge::neighbour::login::{Login, Own};
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::spelling;
+use kraftlint_model::Link;
 
 const CLIENTS: [Scope; 3] = [Scope::Producer, Scope::Consumer, Scope::Admin];
 
@@ -71,7 +71,7 @@ fn misspelt(neighbour: &Neighbour, link: &Link<'_>, own: &Own) -> Vec<Finding> {
     let keys = [own.user, own.password, own.mechanism.0, own.switch, own.tls_switch];
     let known = |s: &Setting| {
         let rest = s.key().strip_prefix(link.base).unwrap_or_default();
-        keys.contains(&rest) || own.tls.iter().any(|mark| knowledge::neighbour::fits(rest, mark))
+        keys.contains(&rest) || own.tls.iter().any(|mark| kraftlint_knowledge::neighbour::fits(rest, mark))
     };
     let found = keys.iter().filter(|key| !key.is_empty());
     found

@@ -1,7 +1,7 @@
 //! KL875: the file of a program takes the brokers' address from a variable that its container does not have.
 
 use crate::base::prelude::*;
-use knowledge::spelling;
+use kraftlint_knowledge::spelling;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {

@@ -3,9 +3,9 @@
 //! Sources: see the rule's page.
 
 use crate::base::prelude::*;
-use knowledge::kafka::jaas;
-use knowledge::neighbour::connect;
-use knowledge::neighbour::release::Releases;
+use kraftlint_knowledge::kafka::jaas;
+use kraftlint_knowledge::neighbour::connect;
+use kraftlint_knowledge::neighbour::release::Releases;
 
 const OPTION: &str = "java.security.auth.login.config";
 

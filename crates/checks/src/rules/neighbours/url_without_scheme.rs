@@ -4,8 +4,8 @@
 //! value to a URL parser.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::Parser;
-use knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::Parser;
+use kraftlint_knowledge::neighbour::variables::bare;
 
 /// How the names of such settings end, in lower case and without `.`, `-` and `_`.
 const URLS: [&str; 6] = [

@@ -4,10 +4,10 @@
 
 use crate::base::finding::Meant;
 use crate::base::prelude::*;
-use knowledge::kafka::jaas;
-use knowledge::neighbour::login::{Login, is_on};
-use knowledge::neighbour::release::Releases;
-use knowledge::neighbour::{self, Change};
+use kraftlint_knowledge::kafka::jaas;
+use kraftlint_knowledge::neighbour::login::{Login, is_on};
+use kraftlint_knowledge::neighbour::release::Releases;
+use kraftlint_knowledge::neighbour::{self, Change};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {

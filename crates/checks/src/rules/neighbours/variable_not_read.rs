@@ -1,8 +1,8 @@
 //! KL829: a service sets a variable under another name than the one that its program reads.
 
 use crate::base::prelude::*;
-use knowledge::image;
-use knowledge::neighbour::connect;
+use kraftlint_knowledge::image;
+use kraftlint_knowledge::neighbour::connect;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let workers = cx.model.neighbours.iter().filter(|n| n.program.name == connect::DEBEZIUM.name);

@@ -2,7 +2,7 @@
 
 use crate::base::lookups::formats;
 use crate::base::prelude::*;
-use knowledge::kafka::storage_tool;
+use kraftlint_knowledge::kafka::storage_tool;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for list in cx.listed() {

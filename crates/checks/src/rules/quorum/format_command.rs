@@ -7,10 +7,10 @@ use crate::base::lookups::format_refusals::{faults, log_dirs};
 use crate::base::lookups::formats;
 use crate::base::lookups::formats::has_open_choice;
 use crate::base::prelude::*;
-use knowledge::kafka::newer::NewerRelease;
-use knowledge::kafka::storage_tool::{self, Fault, Kind, Server, Setting};
-use knowledge::script::Format;
-use model::Meta;
+use kraftlint_knowledge::kafka::newer::NewerRelease;
+use kraftlint_knowledge::kafka::storage_tool::{self, Fault, Kind, Server, Setting};
+use kraftlint_knowledge::script::Format;
+use kraftlint_model::Meta;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;

@@ -6,7 +6,7 @@ use crate::base::advice::assignments::Assignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::protocols;
 use crate::base::prelude::*;
-use model::InterBroker;
+use kraftlint_model::InterBroker;
 
 const FLAG: &str = "zookeeper.metadata.migration.enable";
 

@@ -3,7 +3,7 @@
 //! Source: booted clusters of 3.9.2 and 4.3.1.
 
 use crate::base::prelude::*;
-use knowledge::script::Format;
+use kraftlint_knowledge::script::Format;
 
 const SERVERS: &str = "controller.quorum.bootstrap.servers";
 

@@ -1,9 +1,9 @@
 //! KL137: a script that installs Kafka and starts it, while nothing formats the storage.
 
 use crate::base::prelude::*;
-use knowledge::image::scripts::uses_entrypoint;
-use model::storage::dirs::Dir;
-use model::storage::disks::Disk;
+use kraftlint_knowledge::image::scripts::uses_entrypoint;
+use kraftlint_model::storage::dirs::Dir;
+use kraftlint_model::storage::disks::Disk;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.nodes.iter().find_map(|node| in_own_image(cx, node)));

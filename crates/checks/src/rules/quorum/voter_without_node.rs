@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::base::lookups::outliers;
 use crate::base::lookups::voter_lists::leads_to;
 use crate::base::prelude::*;
-use reading::compose::Problem;
+use kraftlint_reading::compose::Problem;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;

@@ -5,7 +5,7 @@ use crate::base::lookups::brokers::Brokers;
 use crate::base::lookups::numbers::number;
 use crate::base::lookups::object_storage::replaces_replicas;
 use crate::base::prelude::*;
-use model::Topic;
+use kraftlint_model::Topic;
 
 const OFFSETS: &str = "offsets.topic.replication.factor";
 const FACTOR: &str = "default.replication.factor";

@@ -2,8 +2,8 @@
 
 use crate::base::advice::authorization::standard_authorizer;
 use crate::base::prelude::*;
-use knowledge::kafka::voter;
-use knowledge::script::Call;
+use kraftlint_knowledge::kafka::voter;
+use kraftlint_knowledge::script::Call;
 
 const KEY: &str = "authorizer.class.name";
 const OPTION: &str = "--allow-principal";

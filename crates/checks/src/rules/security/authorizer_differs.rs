@@ -6,7 +6,7 @@ use super::node_not_authorized::{guard, user_of};
 use crate::base::advice::authorization::add_super_user;
 use crate::base::lookups::calls::Side;
 use crate::base::prelude::*;
-use knowledge::kafka::principal;
+use kraftlint_knowledge::kafka::principal;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let nodes = || cx.members().filter(|n| n.is_broker() || n.is_controller());

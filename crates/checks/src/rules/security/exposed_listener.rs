@@ -4,7 +4,7 @@ use super::listener_without_users::enables;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::prelude::*;
 use crate::base::wording::container::of_operator;
-use model::is_local;
+use kraftlint_model::is_local;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

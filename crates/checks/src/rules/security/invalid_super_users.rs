@@ -4,7 +4,7 @@
 
 use super::authorizer::standard_authorizer;
 use crate::base::prelude::*;
-use knowledge::kafka::{placeholder, principal};
+use kraftlint_knowledge::kafka::{placeholder, principal};
 
 const RULES: &str = "ssl.principal.mapping.rules";
 

@@ -4,7 +4,7 @@
 //! shows to others. The class of a module registers its mechanism when Java loads it; tried on nodes of 4.1.2.
 
 use crate::base::prelude::*;
-use model::Module;
+use kraftlint_model::Module;
 
 const ENABLED: &str = "sasl.enabled.mechanisms";
 

@@ -4,7 +4,7 @@ use super::majority::by_count;
 use crate::base::advice::assignments::Assignments;
 use crate::base::lookups::calls::{Call, Side};
 use crate::base::prelude::*;
-use model::{Answer, Login, Misfit, Refusal};
+use kraftlint_model::{Answer, Login, Misfit, Refusal};
 
 const TO_CONTROLLERS: &str = "sasl.mechanism.controller.protocol";
 

@@ -8,7 +8,7 @@ use super::majority::by_count;
 use crate::base::advice::authorization::add_super_user;
 use crate::base::lookups::calls::{Call, Side};
 use crate::base::prelude::*;
-use knowledge::kafka::{placeholder, principal};
+use kraftlint_knowledge::kafka::{placeholder, principal};
 
 const SUPER: &str = "super.users";
 

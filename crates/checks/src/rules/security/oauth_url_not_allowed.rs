@@ -5,7 +5,7 @@
 
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
-use knowledge::image;
+use kraftlint_knowledge::image;
 
 const PROPERTY: &str = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
 const VALIDATOR: &str = "sasl.oauthbearer.jwt.validator.class";

@@ -5,9 +5,9 @@
 use crate::base::lookups::calls::{Call, Side};
 use crate::base::lookups::scram_users;
 use crate::base::prelude::*;
-use knowledge::image::Formatting;
-use knowledge::kafka::placeholder;
-use knowledge::script::formatted_users;
+use kraftlint_knowledge::image::Formatting;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_knowledge::script::formatted_users;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for side in [Side::Controllers, Side::Brokers] {

@@ -4,7 +4,7 @@
 //! mechanisms of its own.
 
 use crate::base::prelude::*;
-use knowledge::kafka::listener::PROTOCOLS;
+use kraftlint_knowledge::kafka::listener::PROTOCOLS;
 
 const MECHANISMS: [&str; 5] = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "GSSAPI", "OAUTHBEARER"];
 

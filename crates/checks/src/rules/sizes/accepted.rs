@@ -9,9 +9,9 @@ use crate::base::lookups::size_limits::{
     MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, limit, number, possible_brokers,
 };
 use crate::base::prelude::*;
-use knowledge::script::DynamicSetting;
-use model::{Topic, TopicFile};
-use reading::state::{self, State};
+use kraftlint_knowledge::script::DynamicSetting;
+use kraftlint_model::{Topic, TopicFile};
+use kraftlint_reading::state::{self, State};
 
 /// Stands for a limit that is not known, which may be high enough for anything.
 pub(super) const UNKNOWN: i64 = i64::MAX;

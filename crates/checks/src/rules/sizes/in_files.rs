@@ -6,8 +6,8 @@ use crate::base::advice::key_spelling::spelled;
 use crate::base::lookups::client_limits::{DEFAULT_BUFFER, DEFAULT_REQUEST, MAX_REQUEST_SIZE};
 use crate::base::lookups::size_limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, number, possible_brokers};
 use crate::base::prelude::*;
-use knowledge::neighbour::variables::bare;
-use knowledge::neighbour::{SPRING, connect};
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::{SPRING, connect};
 
 pub(crate) const BUFFER_MEMORY: &str = "buffer.memory";
 

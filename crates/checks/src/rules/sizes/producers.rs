@@ -3,8 +3,8 @@
 use crate::base::lookups::client_limits::{DEFAULT_BUFFER, DEFAULT_REQUEST, MAX_REQUEST_SIZE, may_set_limit};
 use crate::base::lookups::size_limits::number;
 use crate::base::prelude::*;
-use knowledge::neighbour::variables::bare;
-use model::size_limits::{LikelyProducer, LimitUse, Reach};
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_model::size_limits::{LikelyProducer, LimitUse, Reach};
 
 /// One producer, or several that share the line with their limit.
 pub(super) struct Producer<'m> {

@@ -13,10 +13,10 @@ use super::listeners::Found;
 use super::{listeners as say, partly_known};
 use crate::base::advice::{new_lines, protocols};
 use crate::base::prelude::*;
-use knowledge::kafka::listener::{Listeners, PROTOCOLS, ProtocolMap};
-use knowledge::kafka::role::Roles;
-use knowledge::kafka::version::Parts;
-use model::InterBroker;
+use kraftlint_knowledge::kafka::listener::{Listeners, PROTOCOLS, ProtocolMap};
+use kraftlint_knowledge::kafka::role::Roles;
+use kraftlint_knowledge::kafka::version::Parts;
+use kraftlint_model::InterBroker;
 
 /// The releases in which the way Kafka reads listeners changed.
 const BOUNDARIES: [Parts; 12] = [

@@ -6,7 +6,7 @@
 use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::new_lines;
 use crate::base::prelude::*;
-use knowledge::kafka::voter::Voters;
+use kraftlint_knowledge::kafka::voter::Voters;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -6,8 +6,8 @@ use crate::base::advice::listener_plan::{ListenerPlan, meant_for_controllers, ow
 use crate::base::advice::protocols;
 use crate::base::lookups::voter_lists::is_listed_as_controller;
 use crate::base::prelude::*;
-use knowledge::kafka::listener::{PROTOCOLS, ProtocolMap};
-use model::InterBroker;
+use kraftlint_knowledge::kafka::listener::{PROTOCOLS, ProtocolMap};
+use kraftlint_model::InterBroker;
 
 /// Findings, each with the releases that refuse the setting.
 pub(super) type Found = Vec<(VersionSet, Finding)>;

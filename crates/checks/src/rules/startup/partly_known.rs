@@ -3,8 +3,8 @@
 use super::listeners as say;
 use super::listeners::Found;
 use crate::base::prelude::*;
-use knowledge::kafka::listener::{Listeners, PROTOCOLS};
-use knowledge::kafka::role::Roles;
+use kraftlint_knowledge::kafka::listener::{Listeners, PROTOCOLS};
+use kraftlint_knowledge::kafka::role::Roles;
 
 /// The roles of a node. If they are unknown, the only ones with which Kafka accepts its listeners.
 pub(super) fn roles(node: &Node) -> Option<Roles> {

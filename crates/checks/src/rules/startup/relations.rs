@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 
 use super::values::unsound;
 use crate::base::prelude::*;
-use knowledge::kafka::version::{Parts, Release};
+use kraftlint_knowledge::kafka::version::{Parts, Release};
 
 /// A relation that must hold between the numbers of two keys.
 #[derive(Clone)]

@@ -5,7 +5,7 @@
 
 use crate::base::lookups::channels::{Channel, known};
 use crate::base::prelude::*;
-use knowledge::kafka::trust_store;
+use kraftlint_knowledge::kafka::trust_store;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

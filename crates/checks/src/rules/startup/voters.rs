@@ -8,7 +8,7 @@ use crate::base::advice::plain_broker;
 use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::lookups::voter_lists::is_listed_as_controller;
 use crate::base::prelude::*;
-use knowledge::kafka::voter::{Fault, Voters};
+use kraftlint_knowledge::kafka::voter::{Fault, Voters};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -5,8 +5,8 @@
 
 use crate::base::advice::assignments::Assignments;
 use crate::base::prelude::*;
-use knowledge::kafka::accepted_values::version_rank;
-use knowledge::kafka::role::Roles;
+use kraftlint_knowledge::kafka::accepted_values::version_rank;
+use kraftlint_knowledge::kafka::role::Roles;
 
 const FLAG: &str = "zookeeper.metadata.migration.enable";
 const PROTOCOL: &str = "inter.broker.protocol.version";

@@ -5,7 +5,7 @@
 
 use crate::base::lookups::minor_release::MinorRelease;
 use crate::base::prelude::*;
-use reading::state::{State, Value};
+use kraftlint_reading::state::{State, Value};
 
 const METADATA: &str = "metadata.version";
 /// Confluent Server finalizes this one instead.

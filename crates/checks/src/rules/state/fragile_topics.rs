@@ -3,7 +3,7 @@
 use crate::base::lookups::numbers::number;
 use crate::base::lookups::object_storage::replaces_replicas;
 use crate::base::prelude::*;
-use reading::state::Number;
+use kraftlint_reading::state::Number;
 
 /// Kafka's own topics, with the key for their replicas and with what needs them.
 const INTERNAL: [(&str, &str, &str); 2] = [

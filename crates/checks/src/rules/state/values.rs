@@ -2,9 +2,9 @@
 
 use crate::base::diagnostic::mask;
 use crate::base::prelude::*;
-use knowledge::kafka::spelling::normalise;
-use knowledge::kafka::synonyms;
-use reading::state::{Broker, State, Value};
+use kraftlint_knowledge::kafka::spelling::normalise;
+use kraftlint_knowledge::kafka::synonyms;
+use kraftlint_reading::state::{Broker, State, Value};
 
 /// A longer value is only shown in its line.
 const LONGEST_QUOTE: usize = 160;

@@ -6,7 +6,7 @@ use crate::base::context::state::{Member, OneState};
 use crate::base::english::join_all;
 use crate::base::prelude::*;
 use crate::base::wording::generated::is_only_modelled;
-use reading::state::{Quorum, Value};
+use kraftlint_reading::state::{Quorum, Value};
 
 const VOTERS: &str = "controller.quorum.voters";
 

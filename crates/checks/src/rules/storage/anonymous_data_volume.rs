@@ -3,9 +3,9 @@
 use crate::base::faults::temporary_data::Purpose;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms;
-use knowledge::image::LogDirs;
-use model::storage::dirs::Dir;
-use model::storage::keeper::Keeper;
+use kraftlint_knowledge::image::LogDirs;
+use kraftlint_model::storage::dirs::Dir;
+use kraftlint_model::storage::keeper::Keeper;
 
 /// A node whose data goes with its container.
 struct Lost<'m> {

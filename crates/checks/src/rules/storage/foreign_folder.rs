@@ -4,7 +4,7 @@
 
 use crate::base::faults::folder_in_log_dirs::{HELP, full, is_ext, judge, use_subfolders};
 use crate::base::prelude::*;
-use model::storage::dirs::Dir;
+use kraftlint_model::storage::dirs::Dir;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -3,7 +3,7 @@
 //! Kafka renames and deletes files that are still open, and locks its directories. NFS and SMB handle both differently from a disk.
 
 use crate::base::prelude::*;
-use model::storage::mounts::is_at_or_below;
+use kraftlint_model::storage::mounts::is_at_or_below;
 
 const HELP: &str = "Kafka cannot delete or rename open files here, so the broker takes the whole directory offline. Use \
      a local disk.";

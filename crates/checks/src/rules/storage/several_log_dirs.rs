@@ -1,7 +1,7 @@
 //! KL305: several log directories on a broker whose metadata version does not support them.
 
 use crate::base::prelude::*;
-use knowledge::version_number;
+use kraftlint_knowledge::version_number;
 
 const PROTOCOL: &str = "inter.broker.protocol.version";
 

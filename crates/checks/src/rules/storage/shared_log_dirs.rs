@@ -6,9 +6,9 @@
 use std::collections::BTreeMap;
 
 use crate::base::prelude::*;
-use model::storage::dirs::Dir;
-use model::storage::keeper::Keeper;
-use model::storage::mounts::provider;
+use kraftlint_model::storage::dirs::Dir;
+use kraftlint_model::storage::keeper::Keeper;
+use kraftlint_model::storage::mounts::provider;
 
 /// A node with one of its directories.
 type User<'m> = (&'m Node, Dir<'m>);

@@ -2,7 +2,7 @@
 
 use crate::base::faults::temporary_data::Purpose;
 use crate::base::prelude::*;
-use model::storage::mounts::is_at_or_below;
+use kraftlint_model::storage::mounts::is_at_or_below;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

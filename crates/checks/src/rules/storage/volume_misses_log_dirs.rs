@@ -3,9 +3,9 @@
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms;
-use knowledge::image::LogDirs;
-use model::storage::mounts::is_at_or_below;
-use reading::container::MountKind;
+use kraftlint_knowledge::image::LogDirs;
+use kraftlint_model::storage::mounts::is_at_or_below;
+use kraftlint_reading::container::MountKind;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -3,8 +3,8 @@
 use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::{leaves_files_in_place, terms};
-use knowledge::image::scripts::start_scripts;
-use model::storage::dirs::Dir;
+use kraftlint_knowledge::image::scripts::start_scripts;
+use kraftlint_model::storage::dirs::Dir;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

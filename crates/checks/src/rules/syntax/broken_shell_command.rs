@@ -4,8 +4,9 @@
 
 use super::folded_lines::FoldedScript;
 use crate::base::prelude::*;
-use knowledge::image::{self, scripts::mentions_entrypoint};
-use knowledge::script::{self, Launch, SyntaxError, SyntaxErrorKind};
+use kraftlint_knowledge::image;
+use kraftlint_knowledge::image::scripts::mentions_entrypoint;
+use kraftlint_knowledge::script::{self, Launch, SyntaxError, SyntaxErrorKind};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, process) in cx.processes().filter(|(_, process)| !process.workload().is_template) {

@@ -5,8 +5,8 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::container::wording;
-use knowledge::image;
-use knowledge::image::scripts::mentions_entrypoint;
+use kraftlint_knowledge::image;
+use kraftlint_knowledge::image::scripts::mentions_entrypoint;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let processes = cx
@@ -31,7 +31,7 @@ fn judge(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> {
     let words: Vec<&Text> = own.flat_map(|w| &w.words).collect();
     let name = process.name.as_str();
     let first = path::file_name(words.first()?.as_str());
-    if knowledge::script::is_shell(first) {
+    if kraftlint_knowledge::script::is_shell(first) {
         // -c, -ec, -xc
         let at = words.iter().position(|w| w.as_str().starts_with('-') && w.as_str().ends_with('c'))?;
         // `bash run.sh -c FILE`: the option is for the script.

@@ -3,8 +3,8 @@
 //! Source: bash 5.2, which treats a carriage return as an ordinary character; execve(2), which requires `#!` as the first two bytes.
 
 use crate::base::prelude::*;
-use model::Saved;
-use reading::source::File;
+use kraftlint_model::Saved;
+use kraftlint_reading::source::File;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.iter() {

@@ -8,8 +8,8 @@ use std::ops::Range;
 use super::known_keys::is_known;
 use crate::base::finding::Garbled;
 use crate::base::prelude::*;
-use model::DocumentKind;
-use reading::source::File;
+use kraftlint_model::DocumentKind;
+use kraftlint_reading::source::File;
 
 /// No key is longer than this.
 const LONGEST_KEY: usize = 200;

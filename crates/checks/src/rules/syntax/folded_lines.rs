@@ -1,8 +1,8 @@
 //! The line breaks that YAML has turned into spaces, which makes one shell command out of several.
 
 use crate::base::prelude::*;
-use knowledge::image::scripts::mentions_entrypoint;
-use knowledge::script::{is_kafka_tool, is_utility, syntax_error};
+use kraftlint_knowledge::image::scripts::mentions_entrypoint;
+use kraftlint_knowledge::script::{is_kafka_tool, is_utility, syntax_error};
 
 /// A shell script in which YAML has joined lines.
 pub(super) struct FoldedScript {

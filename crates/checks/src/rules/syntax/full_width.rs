@@ -1,7 +1,7 @@
 //! KL013: a full-width comma or colon in a list of addresses or names.
 
 use crate::base::prelude::*;
-use knowledge::kafka::full_width::{self, Sign};
+use kraftlint_knowledge::kafka::full_width::{self, Sign};
 
 /// One finding for all signs in the value. `name` is the key or the variable, as it is written.
 pub(super) fn finding(cx: &Context<'_>, name: &Text, key: &str, value: &Text) -> Option<Finding> {

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use crate::base::lookups::jaas_file::needed_jaas_file;
 use crate::base::prelude::*;
-use knowledge::kafka::{class, jaas, jaas_section};
-use knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::kafka::{class, jaas, jaas_section};
+use kraftlint_knowledge::neighbour::variables::bare;
 
 const HELP: &str = "Java cannot parse this JAAS configuration, and fails with \"Configuration Error\" or \"Could not find \
      a … entry\". Write the module, the word required, the options with their values in double quotes, and \

@@ -3,8 +3,8 @@
 //! Source: `java.util.Properties.load`, with which Kafka reads every file.
 
 use crate::base::prelude::*;
-use model::{Document, DocumentKind};
-use reading::properties::{Problem, Property};
+use kraftlint_model::{Document, DocumentKind};
+use kraftlint_reading::properties::{Problem, Property};
 
 pub(super) fn check(cx: &Context<'_>, document: &Document, out: &mut Sink) {
     let by = if document.kind == DocumentKind::Server { RefusedBy::Config } else { RefusedBy::Client };

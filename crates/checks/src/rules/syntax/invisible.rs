@@ -2,10 +2,10 @@
 
 use super::known_keys::{is_known, refuses};
 use crate::base::prelude::*;
-use model::{Document, DocumentKind};
-use reading::invisible;
-use reading::properties::Problem;
-use reading::text::Part;
+use kraftlint_model::{Document, DocumentKind};
+use kraftlint_reading::invisible;
+use kraftlint_reading::properties::Problem;
+use kraftlint_reading::text::Part;
 
 /// Keys without which a KRaft node does not start.
 const NEEDED: [&str; 6] = [

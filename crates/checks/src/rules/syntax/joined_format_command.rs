@@ -2,7 +2,7 @@
 
 use super::folded_lines::FoldedScript;
 use crate::base::prelude::*;
-use knowledge::script;
+use kraftlint_knowledge::script;
 
 pub(crate) fn explain(cx: &Context<'_>, found: &mut [Finding]) {
     for finding in found.iter_mut().filter(|finding| finding.code == Code::KL126) {

@@ -1,8 +1,8 @@
 //! Which keys Kafka knows in each kind of properties file, and which values it refuses for them.
 
 use crate::base::prelude::*;
-use knowledge::kafka::accepted_values;
-use model::DocumentKind;
+use kraftlint_knowledge::kafka::accepted_values;
+use kraftlint_model::DocumentKind;
 
 /// The scopes whose keys have a meaning in a document.
 pub(super) fn scopes(kind: DocumentKind) -> &'static [Scope] {

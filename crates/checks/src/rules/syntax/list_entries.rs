@@ -2,9 +2,9 @@
 
 use super::known_keys;
 use crate::base::prelude::*;
-use knowledge::image::variable::is_for_image;
-use knowledge::neighbour::variables::names_servers;
-use model::DocumentKind;
+use kraftlint_knowledge::image::variable::is_for_image;
+use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_model::DocumentKind;
 
 const ONLY_EQUALS: &str = "In a list, only `=` separates the name of a variable from its value.";
 

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::report::FoundingCheck;
-use knowledge::image::{APACHE_CLUSTER_ID, Family};
+use kraftlint_knowledge::image::{APACHE_CLUSTER_ID, Family};
 
 pub(super) struct MissingClusterId<'m> {
     node: &'m Node,

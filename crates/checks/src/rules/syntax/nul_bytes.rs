@@ -3,9 +3,9 @@
 use std::cell::LazyCell;
 
 use crate::base::prelude::*;
-use knowledge::kafka::mention::{has_telltale_word, says_kafka};
-use reading::jinja;
-use reading::source::{File, Role, role_of};
+use kraftlint_knowledge::kafka::mention::{has_telltale_word, says_kafka};
+use kraftlint_reading::jinja;
+use kraftlint_reading::source::{File, Role, role_of};
 
 /// Names each such file, unless a finding in `out` already does. Those that have nothing to do with Kafka only get a hint.
 pub(super) fn find(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -106,7 +106,7 @@ impl<'s> KafkaFiles<'s> {
             || builds_client
             || is_inventory
             || name.split('/').any(|part| matches!(part, "group_vars" | "host_vars"))
-            || knowledge::script::unit_of_drop_in(name)
+            || kraftlint_knowledge::script::unit_of_drop_in(name)
                 .is_some_and(|unit| self.names.contains(path::file_name(unit)))
     }
 }

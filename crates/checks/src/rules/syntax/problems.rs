@@ -7,12 +7,12 @@ use super::{list_entries, nul_bytes, properties, unset_variable, variable_uses};
 use crate::base::lookups::projects::is_only_for_scripts;
 use crate::base::lookups::{cost, jvm};
 use crate::base::prelude::*;
-use knowledge::image::style;
-use knowledge::neighbour::Parser;
-use model::Table;
-use reading::comments;
-use reading::compose::{Problem, Starts};
-use reading::source::{FileEncoding, ReadError};
+use kraftlint_knowledge::image::style;
+use kraftlint_knowledge::neighbour::Parser;
+use kraftlint_model::Table;
+use kraftlint_reading::comments;
+use kraftlint_reading::compose::{Problem, Starts};
+use kraftlint_reading::source::{FileEncoding, ReadError};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut found = Sink::new();

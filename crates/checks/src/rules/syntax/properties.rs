@@ -5,10 +5,10 @@
 use super::known_keys::{is_known, refuses, scopes};
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
-use knowledge::kafka::catalog::Type;
-use knowledge::kafka::placeholder;
-use model::{Document, DocumentKind};
-use reading::properties::Property;
+use kraftlint_knowledge::kafka::catalog::Type;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_model::{Document, DocumentKind};
+use kraftlint_reading::properties::Property;
 
 /// Lists whose entries must have a certain form: a comment or a quote makes one invalid.
 pub(super) const FORMED: [&str; 5] = [

@@ -1,7 +1,7 @@
 //! KL010: names with a variable or a placeholder in them, such as `db-${STAGE}`. However many a project has, they are one fault.
 
 use crate::base::prelude::*;
-use reading::compose::Problem;
+use kraftlint_reading::compose::Problem;
 
 /// What starts a variable or a placeholder.
 const SIGNS: [char; 4] = ['$', '<', '%', '@'];

@@ -3,7 +3,7 @@
 use super::known_keys::is_known;
 use crate::base::finding::Garbled;
 use crate::base::prelude::*;
-use model::DocumentKind;
+use kraftlint_model::DocumentKind;
 
 const MOVE_DATA: &str = "If the node has run like this, its data is in directories with these characters in their names: stop \
      it, and move the data first.";

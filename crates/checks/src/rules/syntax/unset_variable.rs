@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 
 use super::missing_cluster_id_variable::MissingClusterId;
 use crate::base::prelude::*;
-use model::launch::StackDeploy;
-use reading::{comments, dotenv};
+use kraftlint_model::launch::StackDeploy;
+use kraftlint_reading::{comments, dotenv};
 
 /// A finding for each unset variable of a project, with all its places.
 pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&str, Vec<Span>>) -> Sink {
@@ -175,11 +175,11 @@ fn hyphens_of(cx: &WholeRun<'_>, deployment: &Deployment, out: &mut Sink) {
 /// The `.env` in the folder above, if it sets the variable. Newer releases of Compose also read the one in the current folder (docker/compose
 /// `cmd/compose/compose.go`).
 fn beside_script(cx: &WholeRun<'_>, deployment: &Deployment, name: &str) -> Option<String> {
-    let folder = reading::source::path::parent(&deployment.folder);
+    let folder = kraftlint_reading::source::path::parent(&deployment.folder);
     if deployment.folder.is_empty() || !deployment.env_files.is_empty() {
         return None;
     }
-    let path = reading::source::path::join(folder, ".env");
+    let path = kraftlint_reading::source::path::join(folder, ".env");
     let file = cx.sources.find(&path)?;
     let found = dotenv::parse(file, cx.sources.file(file).content());
     found.entries.iter().any(|e| e.key.as_str() == name && e.value.is_some()).then_some(path)

@@ -4,10 +4,10 @@ use super::full_width;
 use super::known_keys::is_known;
 use super::properties::{FORMED, without_quotes};
 use crate::base::prelude::*;
-use knowledge::kafka::catalog::Type;
-use model::DocumentKind;
-use reading::invisible;
-use reading::source::stand_in;
+use kraftlint_knowledge::kafka::catalog::Type;
+use kraftlint_model::DocumentKind;
+use kraftlint_reading::invisible;
+use kraftlint_reading::source::stand_in;
 
 /// The variables of a container.
 pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::supply::holes;
-use reading::compose::Problem;
+use kraftlint_reading::compose::Problem;
 
 /// A variable of an application with one of these in its name is for its Kafka client.
 const OF_CLIENT: [&str; 5] = ["KAFKA", "BOOTSTRAP", "BROKER", "PRODUCER", "CONSUMER"];

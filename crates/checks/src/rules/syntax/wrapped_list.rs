@@ -4,8 +4,8 @@
 use super::known_keys::is_known;
 use crate::base::finding::Garbled;
 use crate::base::prelude::*;
-use knowledge::kafka::listener::PROTOCOLS;
-use reading::properties::Property;
+use kraftlint_knowledge::kafka::listener::PROTOCOLS;
+use kraftlint_reading::properties::Property;
 
 pub(crate) fn check(cx: &OneFile<'_>, out: &mut Sink) {
     let mut rest = cx.document.properties.properties.as_slice();

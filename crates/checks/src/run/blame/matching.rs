@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use crate::base::diagnostic::traits::{FoundingCheck, Harm, Mistake};
 use crate::base::lookups::outliers::outlier::{Change, Outlier};
 use crate::base::prelude::*;
-use reading::source::Sources;
+use kraftlint_reading::source::Sources;
 
 /// What ties a finding to an outlier, the weakest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

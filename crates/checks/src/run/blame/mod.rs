@@ -20,7 +20,7 @@ use crate::base::lookups::outliers;
 use crate::base::lookups::outliers::outlier::{EarlierIds, Outlier};
 use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::prelude::*;
-use model::{Clusters, change};
+use kraftlint_model::{Clusters, change};
 use repair::{Repair, SharedLines, without_derived};
 use wrong_file::Files;
 

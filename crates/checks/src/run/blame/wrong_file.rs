@@ -7,7 +7,7 @@ use crate::base::diagnostic::Label;
 use crate::base::diagnostic::traits::Mistake;
 use crate::base::lookups::outliers::outlier::Outlier;
 use crate::base::prelude::*;
-use reading::container::VARIABLES_FROM;
+use kraftlint_reading::container::VARIABLES_FROM;
 
 /// How to give a node its own file.
 pub(super) struct WrongFile {

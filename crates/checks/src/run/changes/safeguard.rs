@@ -9,7 +9,7 @@ use crate::base::prelude::*;
 use crate::base::wording::old_disks::{lift_partition, retain_claims};
 use crate::rules::changes::erases_data::restart::erased_by_restart;
 use crate::rules::changes::save_data::save_data;
-use model::storage::disks::DataDir;
+use kraftlint_model::storage::disks::DataDir;
 
 const LEAVES_DISK: &str = "This change also leaves a data directory behind, so first keep or move that.";
 

@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 use super::{Owner, Place, owners};
 use crate::base::finding::Garbled;
 use crate::base::prelude::*;
-use reading::source::Sources;
+use kraftlint_reading::source::Sources;
 
 /// Marks what follows from typos, and makes each typo as severe as the worst of that.
 pub(crate) fn mark_typos(found: &mut [Finding], cx: &Context<'_>) {

@@ -4,7 +4,7 @@ pub(super) mod garbled;
 
 use crate::base::diagnostic::code::{Cause, Code, Near};
 use crate::base::prelude::*;
-use reading::source::Sources;
+use kraftlint_reading::source::Sources;
 
 /// Marks what `hidden-by` on the pages of the rules says.
 pub(crate) fn mark(found: &mut [Finding], sources: &Sources) {

@@ -9,8 +9,8 @@ use crate::base::platform::reserved_keys;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use crate::run::founding::barriers;
-use knowledge::neighbour::variables::is_message_size_limit;
-use model::doubts::{About, Cause, Doubt, Target};
+use kraftlint_knowledge::neighbour::variables::is_message_size_limit;
+use kraftlint_model::doubts::{About, Cause, Doubt, Target};
 
 const META: &str = "meta.properties";
 const CLUSTER_ID: &str = "cluster.id";

@@ -1,6 +1,6 @@
 //! Splits a log by container, and each part into entries: a line with a level, and the lines that follow it, such as a stack trace.
 
-use reading::words::starts_with_any;
+use kraftlint_reading::words::starts_with_any;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 

@@ -8,9 +8,9 @@ use super::terms::{self, Term};
 use crate::base::diagnostic::code::Near;
 use crate::base::diagnostic::{Code, Diagnostic, Effect, Severity};
 use crate::base::report::Report;
-use reading::hash::{HashMap, HashSet};
-use reading::sort::Order as _;
-use reading::source::Sources;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::Sources;
 
 /// A line of a log, and what is known about it without the files.
 pub(super) struct Clue<'c> {

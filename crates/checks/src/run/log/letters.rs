@@ -8,7 +8,7 @@ use super::entries::{Container, push_letters};
 use super::signs::{ERROR_CODES, Kind, SIGNS};
 use crate::base::diagnostic::code::{Code, META};
 use aho_corasick::AhoCorasick;
-use reading::sort::Order as _;
+use kraftlint_reading::sort::Order as _;
 
 /// The longest text, in letters, that `…` stands for.
 const LONGEST_GAP: usize = 200;

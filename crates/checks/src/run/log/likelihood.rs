@@ -1,7 +1,7 @@
 //! Which of the usual causes of a log line fit the program that wrote it, and which one is the likeliest.
 
 use crate::base::diagnostic::Code;
-use reading::words::contains_any;
+use kraftlint_reading::words::contains_any;
 
 /// The likeliest cause of a line with these words. The first entry that fits counts.
 const LIKELIEST: [(&str, Code); 6] = [

@@ -25,8 +25,8 @@ use crate::base::report::Report;
 pub use entries::without_colours;
 use entries::{Container, Level, seconds};
 use findings::{Clue, Findings};
+use kraftlint_reading::sort::{Groups, Order as _, distinct};
 use letters::{Match, PATTERNS};
-use reading::sort::{Groups, Order as _, distinct};
 pub use ruled_out::{OpenCauses, open_causes};
 use signs::Kind;
 use too_large::Rejection;
@@ -347,7 +347,7 @@ fn lasts(log: &Container, hits: &[&Hit]) -> bool {
 mod tests {
     use super::*;
     use crate::base::diagnostic::code::META;
-    use reading::source::{FileId, Span};
+    use kraftlint_reading::source::{FileId, Span};
 
     fn rules(log: &str) -> Vec<Code> {
         faults(log, &[]).unwrap_or_default().into_iter().flat_map(|line| line.rules).collect()

@@ -7,7 +7,7 @@ use super::entries::{split_name, without_colours};
 use super::likelihood::{self, Side};
 use crate::base::diagnostic::Code;
 use crate::base::report::{Cluster, FoundingCheck, Report, Status};
-use reading::source::path;
+use kraftlint_reading::source::path;
 
 const STALE_REGISTRATION: &str = "Your files do not give this node id to a second node. The node was probably killed, and came back \
     before its old registration expired. It retries by itself, so wait a few seconds. If the error keeps coming, find out why \

@@ -2,9 +2,9 @@
 
 use super::entries::{split_name, without_colours};
 use crate::base::diagnostic::Diagnostic;
-use knowledge::image::variable::without_prefix;
-use reading::sort::distinct;
-use reading::source::{Sources, Span, path};
+use kraftlint_knowledge::image::variable::without_prefix;
+use kraftlint_reading::sort::distinct;
+use kraftlint_reading::source::{Sources, Span, path};
 
 /// In a log, the word after one of these is a host, even without a port.
 const BEFORE_HOST: [&str; 5] = ["UnknownHostException", "ENOTFOUND", "EAI_AGAIN", "resolve", "lookup"];

@@ -14,12 +14,12 @@ use crate::rules::startup::values::undecided;
 use crate::run::report::attendance;
 use crate::run::report::outside;
 use crate::run::report::routes::Routes;
-use knowledge::kafka::cluster_id::IdValue;
-use knowledge::kafka::version::Release;
-use model::doubts::{Doubt, Target};
-use model::links::Links;
-use model::{Deployed as _, Evidence, Loaded, Table};
-use reading::source::Sources;
+use kraftlint_knowledge::kafka::cluster_id::IdValue;
+use kraftlint_knowledge::kafka::version::Release;
+use kraftlint_model::doubts::{Doubt, Target};
+use kraftlint_model::links::Links;
+use kraftlint_model::{Deployed as _, Evidence, Loaded, Table};
+use kraftlint_reading::source::Sources;
 
 const VOTERS: &str = "controller.quorum.voters";
 
@@ -182,7 +182,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         id: node.id().map(i64::from),
         files: files(sources, &node.files),
         versions: known(node.versions, early),
-        roles: node.roles().map(knowledge::kafka::role::Roles::names),
+        roles: node.roles().map(kraftlint_knowledge::kafka::role::Roles::names),
         unknown_image: node.unknown_image,
         ..report::Node::default()
     };

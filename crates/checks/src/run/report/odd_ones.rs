@@ -5,9 +5,9 @@
 use std::collections::BTreeMap;
 
 use crate::base::finding::Finding;
-use model::{Model, Node, NodeRef};
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Sources, Span};
+use kraftlint_model::{Model, Node, NodeRef};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::{FileId, Sources, Span};
 
 /// Fills [`Finding::compared`].
 pub(crate) fn find(found: &mut [Finding], model: &Model, sources: &Sources) {

@@ -1,7 +1,7 @@
 //! Whether the start of a node depends on more than its settings.
 
 use crate::base::prelude::*;
-use knowledge::kafka::jaas;
+use kraftlint_knowledge::kafka::jaas;
 
 /// Something that is not in the configuration files.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -4,10 +4,10 @@ use crate::base::diagnostic::Secrets;
 use crate::base::lookups::numbers::number;
 use crate::base::prelude::*;
 use crate::base::report::{MayFail, Tolerance};
-use knowledge::neighbour::Created;
-use model::mention::{marking, unmarked};
-use reading::source::Sources;
-use reading::state::{Quorum, State};
+use kraftlint_knowledge::neighbour::Created;
+use kraftlint_model::mention::{marking, unmarked};
+use kraftlint_reading::source::Sources;
+use kraftlint_reading::state::{Quorum, State};
 
 /// What JSON calls the topics that use `default.replication.factor`. Sentences use a longer name.
 const DEFAULT_TOPICS: &str = "topics with the default factor";

@@ -14,7 +14,7 @@ use crate::base::english::sentence;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk;
 use change::{Change, Paste, Rewrite};
-use model::VariantKind;
+use kraftlint_model::VariantKind;
 use other_clusters::reach::{Owners, Reach};
 use other_clusters::redirect::spare_other_clusters;
 use sharing::Sharing;

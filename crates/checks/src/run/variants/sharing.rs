@@ -6,8 +6,8 @@ use super::other_clusters::users::Users;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
 use crate::base::survey::{Action, Need};
-use model::Variant;
-use reading::source::Sources;
+use kraftlint_model::Variant;
+use kraftlint_reading::source::Sources;
 
 /// The variants, as one finding sees them.
 pub(crate) struct Sharing<'s, 'm> {

@@ -7,7 +7,7 @@ use super::sharing::Sharing;
 use crate::base::advice::yaml_lines::{Entry, Scalar, YamlFile, nested, quoted, scalar};
 use crate::base::english::{capitalized, join_all, these_lines};
 use crate::base::prelude::*;
-use model::{Variant, VariantKind};
+use kraftlint_model::{Variant, VariantKind};
 
 /// The lines for each file that must change.
 #[derive(Default)]
@@ -49,7 +49,8 @@ pub(super) fn set(cx: &Context<'_>, sharing: &Sharing<'_, '_>, changes: &[Change
 }
 
 pub(super) fn is_template(file: &str) -> bool {
-    reading::jinja::is_template(file) || path::parent(file).split('/').any(|folder| folder == "templates")
+    kraftlint_reading::jinja::is_template(file)
+        || path::parent(file).split('/').any(|folder| folder == "templates")
 }
 
 /// The variable that has the text to replace, if nothing else depends on it. For a new setting, the key

@@ -8,7 +8,7 @@ use crate::base::lookups::founders::is_founder;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use crate::rules::identity::cluster_ids::{as_stored, comparable, effective};
-use knowledge::kafka::cluster_id::IdValue;
+use kraftlint_knowledge::kafka::cluster_id::IdValue;
 
 pub(super) const SPLIT: &str = "its nodes split into separate quorums";
 

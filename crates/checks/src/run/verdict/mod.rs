@@ -28,9 +28,9 @@ use crate::run::report::tolerance;
 use election::{Ending, Trial};
 use fault::{Fault, Impact};
 use hindrances::add_hindrances;
-use knowledge::kafka::newer::NewerRelease;
-use model::mention::unmarked;
-use model::{Clusters, Table};
+use kraftlint_knowledge::kafka::newer::NewerRelease;
+use kraftlint_model::mention::unmarked;
+use kraftlint_model::{Clusters, Table};
 use roster::Roster;
 use wiring::Wiring;
 

@@ -10,9 +10,9 @@ use crate::base::wording::supply::{self, is_left_to_operator};
 use crate::rules::startup::values::shows_all_settings;
 use crate::run::assumed_images::assumed_image;
 use crate::run::report::outside::{self, Need};
-use knowledge::image::Formatting;
-use knowledge::script::Format;
-use model::BuildSource;
+use kraftlint_knowledge::image::Formatting;
+use kraftlint_knowledge::script::Format;
+use kraftlint_model::BuildSource;
 
 /// Whether a node finds its quorum depends on these.
 const KEYS: [&str; 4] = [

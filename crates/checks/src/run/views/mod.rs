@@ -16,9 +16,9 @@ use crate::base::settings::Settings;
 use crate::run::founding::judgements::Judgements;
 use crate::run::founding::saved::ShownBySource;
 use crate::run::search;
-use model::finished::View;
-use model::{Clusters, Loaded};
-use reading::source::Sources;
+use kraftlint_model::finished::View;
+use kraftlint_model::{Clusters, Loaded};
+use kraftlint_reading::source::Sources;
 
 const AS_SAVED: &str = "The node had this problem when its files were saved, but your configuration now has different values. \
      Once the node runs with those values, save its files again.";

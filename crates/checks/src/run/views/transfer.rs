@@ -7,8 +7,8 @@ use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use crate::base::survey::Outside;
 use crate::run::report::{merge, odd_ones, print};
-use model::Loaded;
-use reading::source::{self, Sources};
+use kraftlint_model::Loaded;
+use kraftlint_reading::source::{self, Sources};
 
 /// The findings of the model `from`, with the nodes and places of the model `into`.
 pub(crate) fn findings(mut found: Sink, from: &Loaded, into: &mut Loaded, settings: &Settings) -> Sink {

@@ -4,8 +4,8 @@ use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::{comparable, effective};
 use crate::rules::state::values::{canonical, dynamic_setting, in_files, in_state, real_setting};
-use model::state::address_of;
-use reading::state::State;
+use kraftlint_model::state::address_of;
+use kraftlint_reading::state::State;
 
 /// The state may be older than the earlier files, so each finding only goes down by one step.
 pub(crate) fn weigh(cx: &OneChange<'_>, found: &mut Sink) {

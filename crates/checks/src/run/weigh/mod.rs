@@ -19,8 +19,8 @@ use std::cell::OnceCell;
 
 use crate::base::prelude::*;
 use crate::base::report::FoundingCheck;
-use model::Clusters;
-use model::doubts::{About, Cause, Doubt, Program, Target};
+use kraftlint_model::Clusters;
+use kraftlint_model::doubts::{About, Cause, Doubt, Program, Target};
 use plain_starts::is_of_plain_start;
 
 /// Lowers each finding according to the doubt that limits its severity most.

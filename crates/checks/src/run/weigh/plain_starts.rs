@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::run::variants::stages::stage_of;
-use reading::compose::Basis;
+use kraftlint_reading::compose::Basis;
 
 const UNUSED_VALUE: &str = "Every start command that kraftlint found overrides this value. This finding assumes that you also run the \
      cluster without an override; if not, there is nothing to do.";

@@ -2,8 +2,8 @@
 
 use crate::base::diagnostic::deletion::EARLIER;
 use crate::base::prelude::*;
-use model::doubts::{About, Cause, Target};
-use reading::source::Sources;
+use kraftlint_model::doubts::{About, Cause, Target};
+use kraftlint_reading::source::Sources;
 
 /// Whether it is about a value that does not parse, or about a host or a voter that does not exist. Examples have these on purpose.
 pub(crate) fn may_be_left_to_fill_in(finding: &Finding) -> bool {

@@ -2,11 +2,11 @@
 
 use super::unset;
 use crate::base::prelude::*;
-use model::Clusters;
-use model::doubts::{About, Doubt, Program};
-use model::stage::{Stage, StageKind};
-use reading::by_name::is_base_file;
-use reading::compose::Basis;
+use kraftlint_model::Clusters;
+use kraftlint_model::doubts::{About, Doubt, Program};
+use kraftlint_model::stage::{Stage, StageKind};
+use kraftlint_reading::by_name::is_base_file;
+use kraftlint_reading::compose::Basis;
 
 const SETTLE: &str = "To say which files you use together, pass them with -f, or list them in a [[project]] in kraftlint.toml.";
 
@@ -108,7 +108,7 @@ fn shows_incomplete_base(finding: &Finding, model: &Model) -> bool {
 }
 
 /// Whether an assumed stage only consists of a file such as `compose.base.yml`, which is probably written for its overlays.
-fn is_base_by_name(cx: &Context<'_>, cluster: &model::Cluster, stage: &Stage) -> bool {
+fn is_base_by_name(cx: &Context<'_>, cluster: &kraftlint_model::Cluster, stage: &Stage) -> bool {
     let mut projects =
         cluster.nodes.iter().filter_map(|at| cx.model.deployment_of(cx.model.node(*at)?.process));
     let is_base = |file: &FileId| is_base_file(path::file_name(cx.sources.name(*file)));
@@ -116,19 +116,19 @@ fn is_base_by_name(cx: &Context<'_>, cluster: &model::Cluster, stage: &Stage) ->
 }
 
 /// Such a host has no start of its own in this stage.
-fn has_plain_host(model: &Model, cluster: &model::Cluster) -> bool {
+fn has_plain_host(model: &Model, cluster: &kraftlint_model::Cluster) -> bool {
     let mut processes = cluster.nodes.iter().filter_map(|at| model.node(*at)?.process);
     processes.any(|at| !model.compose.stages.starts.contains_key(&at.deployment))
 }
 
 /// That of its least certain host.
-fn basis(model: &Model, cluster: &model::Cluster) -> Basis {
+fn basis(model: &Model, cluster: &kraftlint_model::Cluster) -> Basis {
     let stages = cluster.nodes.iter().filter_map(|at| model.stage_of(model.node(*at)?.process));
     stages.map(|stage| stage.basis).max().unwrap_or_default()
 }
 
 /// The files of its clients, topics and tools that no container runs. These may be meant for any stage.
-fn files_outside(model: &Model, cluster: &model::Cluster) -> Vec<FileId> {
+fn files_outside(model: &Model, cluster: &kraftlint_model::Cluster) -> Vec<FileId> {
     let clients = cluster
         .clients
         .iter()

@@ -1,6 +1,6 @@
 //! Splits a Dockerfile into instructions.
 
-use reading::text::{Slice, Text};
+use kraftlint_reading::text::{Slice, Text};
 
 /// An instruction with its lines joined.
 pub(super) struct Instruction {

@@ -3,9 +3,9 @@
 use super::grammar::{Instruction, escape_sign, instructions, list};
 use super::variables::Variables;
 use crate::script;
-use reading::source::{FileId, path};
-use reading::text::Text;
-use reading::words::is_listed;
+use kraftlint_reading::source::{FileId, path};
+use kraftlint_reading::text::Text;
+use kraftlint_reading::words::is_listed;
 
 /// The images whose tags begin with the version of Java.
 const JAVA_IMAGES: &str =

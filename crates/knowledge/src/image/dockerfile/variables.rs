@@ -1,11 +1,11 @@
 //! The variables of a Dockerfile, and the words in which they are replaced.
 
-use reading::compose::Build;
-use reading::hash::HashMap;
-use reading::interpolate::{Unset, Value, interpolate};
-use reading::sort::{Order as _, distinct};
-use reading::source::Span;
-use reading::text::{Slice, Text};
+use kraftlint_reading::compose::Build;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::interpolate::{Unset, Value, interpolate};
+use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{Slice, Text};
 use std::cell::Cell;
 
 /// The longest value that is inserted, in bytes; stops `A=$A$A`.

@@ -2,10 +2,10 @@
 
 use std::sync::OnceLock;
 
-use reading::hash::HashMap;
+use kraftlint_reading::hash::HashMap;
 
 use super::{CHANGES_OF_PREFIXES, KEY_CHANGES, Scope, defs};
-use reading::words::starts_with_any;
+use kraftlint_reading::words::starts_with_any;
 
 /// Facts about a key that the jars do not contain: a row of `catalog/key-changes.tsv`, which explains the
 /// columns.

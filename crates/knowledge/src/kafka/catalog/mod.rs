@@ -8,7 +8,7 @@
 use std::ops::Range;
 use std::sync::OnceLock;
 
-use reading::hash::HashMap;
+use kraftlint_reading::hash::HashMap;
 
 mod descriptions;
 mod extra;

@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use super::letter_bag::letter_bag;
 use super::{EXTRA_SUFFIXES, NAMES, Scope, TableStr, all_releases, defs, is_of_mechanism, units};
 use crate::spelling;
-use reading::sort::Order as _;
+use kraftlint_reading::sort::Order as _;
 
 /// A key, prepared for the search for similar ones.
 pub(super) struct Name {

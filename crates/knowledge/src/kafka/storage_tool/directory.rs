@@ -6,7 +6,7 @@
 use super::{Fault, Kind};
 use crate::kafka::version::Release;
 use crate::kafka::{cluster_id, java};
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 
 /// A log directory of a node.
 #[derive(Debug, Clone, Default)]

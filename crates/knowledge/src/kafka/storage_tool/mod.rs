@@ -17,8 +17,8 @@ use super::java::trim;
 use super::role::Roles;
 use super::version::{Parts, Release, VersionSet};
 use crate::script::{Arguments, Given, Grammar, Misuse, Opt, Word};
-use reading::hash::HashMap;
-use reading::text::{Slice, Text};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::text::{Slice, Text};
 
 pub use directory::{Directory, Stored};
 pub use newer::may_be_new_value;

@@ -5,7 +5,7 @@ use crate::kafka::newer::NewerRelease;
 use crate::kafka::version::Release;
 use crate::script::{Arguments, Word};
 use crate::version_number;
-use reading::text::Slice;
+use kraftlint_reading::text::Slice;
 
 /// Whether `fault` only objects to a release version or a feature that `release` may have brought.
 pub fn may_be_new_value(fault: &Fault, words: &[Word], release: NewerRelease) -> bool {

@@ -5,7 +5,7 @@
 use crate::kafka::base64::{BASIC, decode};
 use crate::kafka::java;
 use crate::kafka::version::Release;
-use reading::hash::HashMap;
+use kraftlint_reading::hash::HashMap;
 
 /// The minimum and maximum number of iterations for both mechanisms (`ScramMechanism`).
 const ITERATIONS: std::ops::RangeInclusive<i32> = 4096..=16384;

@@ -3,7 +3,7 @@
 //! Source: `DynamicVoters.parse`, `DynamicVoter.parse` (3.9 and later).
 
 use crate::kafka::cluster_id;
-use reading::text::Slice;
+use kraftlint_reading::text::Slice;
 
 /// One of the first voters of a dynamic quorum.
 #[derive(Debug, Clone, Copy)]

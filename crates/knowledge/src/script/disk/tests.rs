@@ -1,6 +1,6 @@
 use super::Disk;
 use crate::script::{Shell, text_of};
-use reading::source::FileId;
+use kraftlint_reading::source::FileId;
 
 const NAME: &str = "server.properties";
 const ORIGINAL: &str = "node.id=1\n#rack=a\nlisteners=A://:1\nadvertised.listeners=A://localhost:1\n";

@@ -2,10 +2,10 @@
 
 use crate::script::lines::{changed_by, is_setting, key_of};
 use crate::script::paths::{fits, is_vague, may_be_same, may_become};
-use reading::gap::{Gap, GapCause};
-use reading::hash::HashMap;
-use reading::source::{Span, path};
-use reading::text::{HOLE, Holes as _, Text};
+use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{Span, path};
+use kraftlint_reading::text::{HOLE, Holes as _, Text};
 use std::collections::BTreeSet;
 
 /// With more lines in doubt, all of a file is.

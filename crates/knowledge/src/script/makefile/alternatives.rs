@@ -6,9 +6,9 @@
 use super::conditions::{Branch, Taken};
 use super::parts::Part;
 use crate::script::{ClusterId, Command, CreateTopic, Script, kafka_tools};
-use reading::hash::{HashMap, HashSet};
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// Marks the commands that make may skip as conditional, and removes those that format storage or create topics for another branch.
 pub(super) fn apply(script: &mut Script, parts: &[Part<'_>]) {

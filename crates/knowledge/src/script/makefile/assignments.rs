@@ -1,6 +1,6 @@
 //! The ways in which a makefile sets a variable.
 
-use reading::text::{Slice, Text};
+use kraftlint_reading::text::{Slice, Text};
 
 /// The words that may come before the name of a variable, or before `define`.
 const MODIFIERS: [&str; 3] = ["export ", "override ", "private "];

@@ -6,9 +6,9 @@ use super::assignments::{assignment, changed_indirectly, is_in_name};
 use super::lines::included;
 use super::references;
 use crate::script::environment::may_be_given;
-use reading::hash::HashMap;
-use reading::text::Slice;
-use reading::words::contains_any;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::text::Slice;
+use kraftlint_reading::words::contains_any;
 
 /// The longest value that is expanded, in bytes; stops `A := $(A)$(A)`.
 const LONGEST_VALUE: usize = 256;

@@ -1,7 +1,7 @@
 //! The lines of a makefile that set variables, include files or start a rule.
 
 use super::references::position_outside;
-use reading::text::Slice;
+use kraftlint_reading::text::Slice;
 
 /// A line of a makefile outside of the recipes, with the lines that a backslash joins to it.
 #[derive(Clone, Copy)]

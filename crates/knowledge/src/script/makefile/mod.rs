@@ -18,7 +18,7 @@ pub use parts::lines;
 pub use recipes::has_one_shell;
 
 use super::{Script, Shell, parse};
-use reading::text::Slice;
+use kraftlint_reading::text::Slice;
 use variables::Variables;
 
 /// The commands of all recipes. `read` returns the text of an included file.

@@ -4,7 +4,7 @@ use super::assignments::{assignment, defined_name};
 use super::conditions::{Branch, Conditions, Taken};
 use super::lines::{Line, for_targets, included};
 use super::references::position_outside;
-use reading::text::Slice;
+use kraftlint_reading::text::Slice;
 
 /// A line of a makefile, with the lines that a backslash joins to it.
 #[derive(Clone, Copy)]

@@ -6,8 +6,8 @@ use super::conditions::Taken;
 use super::parts::{Part, split};
 use super::references;
 use super::variables::Variables;
-use reading::hash::HashSet;
-use reading::text::{Slice, Text};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::text::{Slice, Text};
 
 /// The deepest nesting of `$(foreach …)` and `$(if …)` in which commands are read.
 const MOST_FUNCTIONS: usize = 4;

@@ -5,9 +5,9 @@
 use super::assignments::{Assignment, assignment, changed_indirectly};
 use super::lines::Line;
 use super::parts::{lines, split};
-use reading::hash::{HashMap, HashSet};
-use reading::text::{Slice, Text};
-use reading::words::contains_any;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::text::{Slice, Text};
+use kraftlint_reading::words::contains_any;
 
 /// A value is `None` unless it is set exactly once, to a plain text.
 #[derive(Default)]

@@ -1,6 +1,6 @@
 //! Which variables a call of a function may have changed, if the parser has not gone into it.
 
-use reading::hash::HashSet;
+use kraftlint_reading::hash::HashSet;
 
 #[derive(Default)]
 pub(super) struct Calls {

@@ -4,7 +4,7 @@ use super::Parser;
 use super::state::Simple;
 use crate::script::Word;
 use crate::script::pattern::Pattern;
-use reading::text::Holes as _;
+use kraftlint_reading::text::Holes as _;
 
 impl Parser<'_, '_, '_> {
     pub(super) fn status_of(&self, command: &Simple) -> Option<bool> {

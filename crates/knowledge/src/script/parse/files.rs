@@ -5,10 +5,10 @@ use super::shells::{NewShell, is_for_sh};
 use super::state::{Kind, State, has_strict_shebang};
 use crate::script::wrapper::{bare, is_shell, program};
 use crate::script::{Command, Launch, OwnProgram, Unread, Word, called_script, programs, starts_server};
-use reading::budget::Limit;
-use reading::by_name;
-use reading::source::path;
-use reading::text::{Holes as _, Text};
+use kraftlint_reading::budget::Limit;
+use kraftlint_reading::by_name;
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::{Holes as _, Text};
 use std::mem::take;
 
 /// How deep scripts may call each other.

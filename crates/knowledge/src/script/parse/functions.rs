@@ -3,7 +3,7 @@
 use super::state::{Function, Kind, Local, Scope, Simple, State};
 use super::{MAX_DEPTH, Parser};
 use crate::script::Word;
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 use std::mem::replace;
 use std::rc::Rc;
 

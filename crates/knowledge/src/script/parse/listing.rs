@@ -8,11 +8,11 @@ use crate::script::line_filter::LineFilter;
 use crate::script::sed::PER_PATTERN;
 use crate::script::wrapper::is_name;
 use crate::script::{Command, Input, Output};
-use reading::hash::HashSet;
-use reading::sort::distinct;
-use reading::source::Span;
-use reading::text::Text;
-use reading::words::starts_with_any;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::sort::distinct;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
+use kraftlint_reading::words::starts_with_any;
 
 /// They are no settings, and their values are seldom known.
 const OF_SYSTEM: [&str; 4] = ["HOME", "HOSTNAME", "PATH", "PWD"];

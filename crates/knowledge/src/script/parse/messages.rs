@@ -2,10 +2,10 @@
 //! that of a block or function around it.
 
 use crate::script::{Command, Output, Script};
-use reading::hash::{HashMap, HashSet};
-use reading::sort::Order as _;
-use reading::source::Span;
-use reading::text::Text;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
 
 /// What a function such as `log` or `die` may run besides printing.
 const AROUND_MESSAGES: [&str; 6] = ["date", "exit", "local", "return", "shift", "tput"];

@@ -25,11 +25,11 @@ mod word;
 
 use super::wrapper::is_name;
 use super::{Input, LoopTest, Script, ScriptFiles, Shell, Word};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{Slice, Text};
 use list::Outcome;
 use messages::Block;
-use reading::hash::HashMap;
-use reading::source::Span;
-use reading::text::{Slice, Text};
 use redirection::{Here, Redirections};
 use repeat::Repeats;
 use state::{Kind, Simple, State, has_strict_shebang, twice};

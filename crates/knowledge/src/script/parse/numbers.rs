@@ -5,7 +5,7 @@ use super::state::Simple;
 use super::word::Draft;
 use crate::script::wrapper::is_name;
 use crate::script::{Word, arithmetic};
-use reading::text::{Slice, Text};
+use kraftlint_reading::text::{Slice, Text};
 use std::ops::Range;
 
 /// A loop with more rounds is read once.

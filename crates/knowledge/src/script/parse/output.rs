@@ -5,8 +5,8 @@ use super::word::Draft;
 use super::{Head, Parser, numbers};
 use crate::script::sed::PER_PATTERN;
 use crate::script::{Command, Input, Output, arithmetic, filter, print, programs};
-use reading::source::{Span, path};
-use reading::text::{Slice, Text, Use};
+use kraftlint_reading::source::{Span, path};
+use kraftlint_reading::text::{Slice, Text, Use};
 
 impl Parser<'_, '_, '_> {
     /// Reads the commands of a substitution, which begin at `at` in `source`. Returns where they end.

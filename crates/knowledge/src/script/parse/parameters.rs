@@ -3,9 +3,9 @@
 use super::word::Draft;
 use super::{Head, MAX_DEPTH, Parser};
 use crate::script::wrapper::is_name;
-use reading::sort::distinct;
-use reading::source::Span;
-use reading::text::{Slice, Text, Use};
+use kraftlint_reading::sort::distinct;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{Slice, Text, Use};
 
 enum Value {
     Unknown,

@@ -4,7 +4,7 @@
 use super::{MAX_DEPTH, Parser};
 use crate::script::pattern::Pattern;
 use crate::script::sed::{self, PER_PATTERN};
-use reading::text::{Slice, Text};
+use kraftlint_reading::text::{Slice, Text};
 
 /// Longer patterns are unknown, and so are replacements in longer values.
 const LONGEST: usize = 128;

@@ -3,7 +3,7 @@
 use super::Parser;
 use super::state::{Kind, State, twice};
 use crate::script::{Script, Shell};
-use reading::text::Text;
+use kraftlint_reading::text::Text;
 
 pub(in crate::script) fn run(scripts: &[Text], shell: Shell<'_>) -> Script {
     twice(shell, None, |state| run_each(scripts, state)).script

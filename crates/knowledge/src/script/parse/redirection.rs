@@ -5,8 +5,8 @@ use super::messages::{Block, is_for_people};
 use super::state::{Simple, State};
 use super::word::{Draft, Quoting};
 use crate::script::{Input, Output, Word};
-use reading::source::Span;
-use reading::text::{Slice, Text};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{Slice, Text};
 use std::ops::Range;
 
 /// Those of the command that is being read.

@@ -10,7 +10,7 @@ use super::word::Draft;
 use super::{Parser, numbers};
 use crate::script::effect::{Effect, effects};
 use crate::script::{Input, Word};
-use reading::text::{Holes as _, Slice, Text, Use};
+use kraftlint_reading::text::{Holes as _, Slice, Text, Use};
 
 /// What the parser has to repeat.
 #[derive(Default)]

@@ -4,7 +4,7 @@ use super::state::{Kind, State};
 use super::{MAX_DEPTH, Parser};
 use crate::script::wrapper::{bare, is_name, program, reads_script};
 use crate::script::{Command, Output};
-use reading::text::{Slice, Text};
+use kraftlint_reading::text::{Slice, Text};
 use std::mem::{replace, take};
 
 /// Which variables of the script around it a script sees.

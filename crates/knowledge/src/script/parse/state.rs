@@ -2,7 +2,7 @@
 //! command to the script, and parses the scripts inside it.
 
 use super::messages::Blocks;
-use reading::hash::{HashMap, HashSet};
+use kraftlint_reading::hash::{HashMap, HashSet};
 
 use super::MAX_DEPTH;
 use super::calls::Calls;
@@ -13,10 +13,10 @@ use crate::script::{
     Branch, Command, FolderCopy, Input, LoopTest, Output, Script, ScriptFiles, Shell, Word, fits,
     folder_copies,
 };
-use reading::sort::Order as _;
-use reading::source::{Span, path};
-use reading::text::{Holes as _, Text};
-use reading::words::contains_any;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{Span, path};
+use kraftlint_reading::text::{Holes as _, Text};
+use kraftlint_reading::words::contains_any;
 use std::cell::Cell;
 use std::ops::Range;
 use std::rc::Rc;

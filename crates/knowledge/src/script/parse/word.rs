@@ -2,7 +2,7 @@
 
 use super::{Head, MAX_DEPTH, Parser};
 use crate::script::wrapper::is_name;
-use reading::text::{Base, Encoding, Text, Use};
+use kraftlint_reading::text::{Base, Encoding, Text, Use};
 
 /// How much text variables may add in total; stops `A=$A$A`.
 const MAX_EXPANSION: usize = 1 << 20;

@@ -2,7 +2,7 @@
 
 use super::SyntaxErrorKind::{MissingOperand, Unclosed, Unexpected};
 use super::{HereDocument, Parsed, Parser, Stop, Token, TokenKind};
-use reading::text::HOLE;
+use kraftlint_reading::text::HOLE;
 
 /// The tokens that end a list of commands.
 const CLOSERS: [&str; 12] = ["then", "elif", "else", "fi", "do", "done", "esac", "}", ")", ";;", ";&", ";;&"];

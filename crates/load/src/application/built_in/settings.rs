@@ -7,8 +7,8 @@ use crate::shared::addresses::addresses;
 use crate::shared::prelude::*;
 use crate::shared::program::{self, Entry};
 use crate::shared::{binding, dockerfiles, framework};
-use knowledge::image::reference::Reference;
-use knowledge::neighbour::variables::{names_servers, without_index};
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::neighbour::variables::{names_servers, without_index};
 
 /// Variables that bring other settings into these programs, by the start of their names.
 const OVERRIDING: [&str; 12] = [

@@ -2,8 +2,8 @@
 
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use model::Clusters;
-use model::doubts::{About, Doubt, Doubts, Target};
+use kraftlint_model::Clusters;
+use kraftlint_model::doubts::{About, Doubt, Doubts, Target};
 
 const TEXT: &str = "If the cluster has other brokers, pass their files to kraftlint too.";
 

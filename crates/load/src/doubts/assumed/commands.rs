@@ -4,9 +4,9 @@ use std::cell::LazyCell;
 
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use model::doubts::{About, Doubt, Doubts, Target};
-use reading::budget::Budget;
-use reading::text::Holes as _;
+use kraftlint_model::doubts::{About, Doubt, Doubts, Target};
+use kraftlint_reading::budget::Budget;
+use kraftlint_reading::text::Holes as _;
 
 pub(super) fn find(search: &Search<'_>, budget: &Budget, doubts: &mut Doubts) {
     let model = search.model;
@@ -92,7 +92,7 @@ fn files_of_idle_tools(model: &Model, idle: &HashSet<Span>, doubts: &mut Doubts)
 }
 
 /// The variable in `if [ -z "$NAME" ]; then exit 0; fi`, and all that follows.
-fn switch(sources: &Sources, script: &model::ScriptFile) -> Option<(String, Span)> {
+fn switch(sources: &Sources, script: &kraftlint_model::ScriptFile) -> Option<(String, Span)> {
     let commands = &script.actions.commands;
     let is_exit = |command: &Command| command.texts().eq(["exit"]) || command.texts().eq(["exit", "0"]);
     let exit = commands.iter().position(|command| command.is_conditional && is_exit(command))?;

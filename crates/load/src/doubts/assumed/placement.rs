@@ -1,10 +1,9 @@
 //! That a node gets the files that it was read with.
 
 use crate::shared::search::Search;
-use knowledge::kafka::setting::Origin;
-use model::BuildSource;
-use model::doubts::{About, Cause, Doubt, Doubts, Target};
-use model::{Aspect, Clusters, Model, Node};
+use kraftlint_knowledge::kafka::setting::Origin;
+use kraftlint_model::doubts::{About, Cause, Doubt, Doubts, Target};
+use kraftlint_model::{Aspect, BuildSource, Clusters, Model, Node};
 
 pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
     let assumed = &search.reader.assumed;

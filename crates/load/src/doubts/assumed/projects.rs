@@ -2,8 +2,8 @@
 
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use model::Clusters;
-use model::doubts::{About, Doubt, Doubts, Target};
+use kraftlint_model::Clusters;
+use kraftlint_model::doubts::{About, Doubt, Doubts, Target};
 
 pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
     let Search { reader, model, .. } = search;

@@ -3,8 +3,8 @@
 use crate::shared::assumed::Provisional;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use model::doubts::{About, Doubt, Doubts, Target};
-use model::{Aspect, Clusters};
+use kraftlint_model::doubts::{About, Doubt, Doubts, Target};
+use kraftlint_model::{Aspect, Clusters};
 
 /// These decide what a node is, and so what each of its other settings means.
 const DEFINING: [&str; 3] =

@@ -2,9 +2,9 @@
 
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use knowledge::kafka::catalog::{self, Scope};
-use model::doubts::{About, Doubt, Doubts, Program, Target};
-use model::{Cluster, Clusters};
+use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_model::doubts::{About, Doubt, Doubts, Program, Target};
+use kraftlint_model::{Cluster, Clusters};
 
 /// An image with this prefix passes all such variables on to Kafka.
 const ONLY_FOR_SETTINGS: &str = "KAFKA_CFG_";

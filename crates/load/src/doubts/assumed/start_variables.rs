@@ -6,10 +6,10 @@ use crate::shared::plain_values::{self, CallIndex, KnownStarts, Source, Usage};
 use crate::shared::prelude::*;
 use crate::shared::resolved::variables::Value;
 use crate::shared::search::Search;
-use model::DeploymentRef;
-use model::doubts::{About, Doubt, Doubts, Target};
-use reading::compose::{Basis, Starts};
-use reading::text::HOLE;
+use kraftlint_model::DeploymentRef;
+use kraftlint_model::doubts::{About, Doubt, Doubts, Target};
+use kraftlint_reading::compose::{Basis, Starts};
+use kraftlint_reading::text::HOLE;
 
 /// A variable of the shell wins over `.env`, and over the default in `${NAME:-default}`.
 pub(super) fn set_by_start_scripts(search: &Search<'_>, doubts: &mut Doubts) {

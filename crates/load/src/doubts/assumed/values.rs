@@ -6,8 +6,8 @@ use super::settings::no_others;
 use super::start_variables::{set_by_missing_env_files, set_by_start_scripts};
 use crate::doubts::notes::{Notes, Whom};
 use crate::shared::prelude::*;
-use model::doubts::{About, Doubt, Doubts, Program, Target};
-use model::{Form, cluster_of};
+use kraftlint_model::doubts::{About, Doubt, Doubts, Program, Target};
+use kraftlint_model::{Form, cluster_of};
 
 /// What scripts and templates change a file with.
 const EDITORS: [&str; 5] = ["sed ", "perl ", "awk ", "crudini ", "tee -a"];

@@ -4,7 +4,7 @@ use super::edits;
 use crate::doubts::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
 use crate::shared::resolved::BareCommand;
-use reading::text::HOLE;
+use kraftlint_reading::text::HOLE;
 
 pub(super) fn docker(notes: &mut Notes<'_>, command: &Command) {
     if command.has_word("cp") {

@@ -11,8 +11,8 @@ use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::platform::kubernetes::commands::Call;
 use crate::shared::prelude::*;
 use crate::shared::resolved::BareCommand;
-use model::commands::Origin;
-use reading::text::HOLE;
+use kraftlint_model::commands::Origin;
+use kraftlint_reading::text::HOLE;
 
 pub(super) fn find(notes: &mut Notes<'_>) {
     let deployed = notes.model.files_of_deployments();

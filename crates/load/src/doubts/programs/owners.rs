@@ -2,8 +2,8 @@
 
 use crate::doubts::notes::{Aspect, Cause, Doubt, Notes, Whom};
 use crate::shared::prelude::*;
-use model::doubts::About;
-use reading::text::HOLE;
+use kraftlint_model::doubts::About;
+use kraftlint_reading::text::HOLE;
 
 pub(super) fn change(notes: &mut Notes<'_>, command: &Command) {
     for doubt in doubts(command) {

@@ -5,8 +5,8 @@ use super::unproven::Unproven;
 use super::{Near, one};
 use crate::group::grouping;
 use crate::shared::prelude::*;
-use model::doubts::{About, Doubt};
-use model::{ClientKind, ClusterRef, Clusters, TopicFile};
+use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_model::{ClientKind, ClusterRef, Clusters, TopicFile};
 
 pub(super) struct Beside<'m> {
     pub(super) sources: &'m Sources,

@@ -4,7 +4,7 @@
 //! names another cluster.
 
 use crate::shared::prelude::*;
-use model::{ClusterRef, Clusters};
+use kraftlint_model::{ClusterRef, Clusters};
 
 pub(crate) struct Declared<'r> {
     sources: &'r Sources,

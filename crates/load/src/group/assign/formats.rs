@@ -3,8 +3,8 @@
 use super::{Around, Near};
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
-use knowledge::script::Format;
-use model::{ClusterRef, Clusters, Table};
+use kraftlint_knowledge::script::Format;
+use kraftlint_model::{ClusterRef, Clusters, Table};
 
 /// The target of a format command.
 pub(super) enum Target {

@@ -19,13 +19,12 @@ use beside::Beside;
 use declared::Declared;
 use default_servers::{default_servers, doubt_about_default, doubt_despite_default};
 use formats::{Formats, Target};
-use knowledge::kafka::hosted;
-use model::doubts;
-use model::{
+use kraftlint_knowledge::kafka::hosted;
+use kraftlint_model::{
     BootstrapRef, Cluster, ClusterRef, Clusters, DeploymentRef, Resolved, Runner, Table, Through, Topic,
-    cluster_of,
+    cluster_of, doubts,
 };
-use reading::by_name::home;
+use kraftlint_reading::by_name::home;
 use stages::{Siblings, User};
 use unproven::Unproven;
 

@@ -3,7 +3,7 @@
 
 use crate::group::grouping;
 use crate::shared::prelude::*;
-use model::{ClusterRef, Table};
+use kraftlint_model::{ClusterRef, Table};
 
 /// Does an operator run it, with an address? A metrics reporter is a part of its broker.
 pub(super) fn is_one(model: &Model, client: &Client) -> bool {

@@ -4,8 +4,8 @@
 
 use super::grouping;
 use crate::shared::prelude::*;
-use model::{ClusterRef, Clusters};
-use reading::compose::stage_in;
+use kraftlint_model::{ClusterRef, Clusters};
+use kraftlint_reading::compose::stage_in;
 
 /// Records the clusters of the stages.
 pub(super) fn record(model: &mut Model, clusters: &Clusters) {

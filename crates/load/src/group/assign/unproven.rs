@@ -8,7 +8,7 @@
 
 use crate::group::grouping;
 use crate::shared::prelude::*;
-use model::Cluster;
+use kraftlint_model::Cluster;
 
 pub(crate) struct Unproven<'m> {
     model: &'m Model,

@@ -13,12 +13,12 @@ use crate::shared::prelude::*;
 use crate::shared::resolved::{self, BareCommand};
 use crate::shared::routines::{Purpose, Routine};
 use crate::shared::signs::names_server;
-use knowledge::script::Input;
-use model::applied::{DEPLOYING_COMMANDS, DEPLOYING_VARIABLES};
-use model::inputs::{Content, Part, Parts, Takes};
-use reading::comments;
-use reading::compose::CommandLine;
-use reading::text::{HOLE, Holes as _};
+use kraftlint_knowledge::script::Input;
+use kraftlint_model::applied::{DEPLOYING_COMMANDS, DEPLOYING_VARIABLES};
+use kraftlint_model::inputs::{Content, Part, Parts, Takes};
+use kraftlint_reading::comments;
+use kraftlint_reading::compose::CommandLine;
+use kraftlint_reading::text::{HOLE, Holes as _};
 
 /// The programs that deploy what they are given, with the words that make them do so.
 const DEPLOYING: [(&str, &[&str]); 11] = [

@@ -13,8 +13,8 @@ use super::files::Opener;
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use crate::shared::signs::OPERATOR_KINDS;
-use model::Platform;
-use model::inputs::{Part, Parts, Takes};
+use kraftlint_model::Platform;
+use kraftlint_model::inputs::{Part, Parts, Takes};
 
 pub(super) fn find(
     opener: &Opener<'_>,

@@ -6,8 +6,8 @@
 use crate::shared::dotenv_loaders::DotenvLoaders;
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
-use reading::dotenv;
-use reading::source::role_of;
+use kraftlint_reading::dotenv;
+use kraftlint_reading::source::role_of;
 
 /// Deployment tools read these variables, although no command names them.
 const READ_BY_TOOLS: [&str; 12] = [

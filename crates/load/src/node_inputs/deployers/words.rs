@@ -3,8 +3,8 @@
 use crate::node_inputs::harmless_options::{self, GAP};
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
-use reading::comments;
-use reading::source::{Role, is_makefile, role_of};
+use kraftlint_reading::comments;
+use kraftlint_reading::source::{Role, is_makefile, role_of};
 
 /// These only arrange the other words. They are left behind by a harmless command.
 const PUNCTUATION: [&str; 8] = ["&&", "-", ";", "@", "\\", "run:", ">", "|"];

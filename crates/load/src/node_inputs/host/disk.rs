@@ -6,9 +6,9 @@ use super::{add_file, is_for_others, paths_in, paths_of, starts};
 use crate::node_inputs::files::Opener;
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use model::inputs::{Parts, Takes};
-use reading::comments;
-use reading::source::is_cloud_config;
+use kraftlint_model::inputs::{Parts, Takes};
+use kraftlint_reading::comments;
+use kraftlint_reading::source::is_cloud_config;
 
 /// The files that are not the settings of a node, by [setup](Model::setup).
 pub(in crate::node_inputs) struct Disk<'d> {

@@ -8,9 +8,9 @@ use super::variables::assignment;
 use crate::shared::compose_calls::RoutineCalls;
 use crate::shared::prelude::*;
 use crate::shared::references::{is_in_name, variables_in};
-use model::Platform;
-use reading::container::MountSource;
-use reading::text::{Holes as _, fits};
+use kraftlint_model::Platform;
+use kraftlint_reading::container::MountSource;
+use kraftlint_reading::text::{Holes as _, fits};
 
 pub(super) struct Assignments<'a> {
     reader: &'a Reader<'a>,

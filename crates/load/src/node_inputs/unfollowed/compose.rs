@@ -8,9 +8,9 @@ use super::wrappers::Wrappers;
 use crate::node_inputs::harmless::Harmless;
 use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
-use model::Platform;
-use reading::compose::{CommandLine, is_default_file};
-use reading::words::is_listed;
+use kraftlint_model::Platform;
+use kraftlint_reading::compose::{CommandLine, is_default_file};
+use kraftlint_reading::words::is_listed;
 
 pub(super) const FILE_LIST: &str = "COMPOSE_FILE";
 

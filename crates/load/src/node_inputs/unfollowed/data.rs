@@ -8,8 +8,8 @@ use std::sync::Arc;
 
 use super::statements::words;
 use crate::shared::prelude::*;
-use model::storage::disks::{DataDir, Disk};
-use reading::words::is_listed;
+use kraftlint_model::storage::disks::{DataDir, Disk};
+use kraftlint_reading::words::is_listed;
 
 /// The words that make a line count although its path could be anybody's, such as `./data` or `/mnt`.
 const REMOVING: &str = "\
@@ -204,7 +204,7 @@ impl DataNames {
 /// `data` for `./data`, `../data`, `~/data` and `$PWD/data`.
 fn without_start(mut word: &str) -> &str {
     while let Some((first, rest)) = word.split_once('/')
-        && (matches!(first, "." | ".." | "~") || first.contains(['$', '}', reading::text::HOLE]))
+        && (matches!(first, "." | ".." | "~") || first.contains(['$', '}', kraftlint_reading::text::HOLE]))
     {
         word = rest;
     }

@@ -9,8 +9,8 @@ use crate::platform::kubernetes::objects::Objects;
 use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use crate::shared::routines::Purpose;
-use model::unfollowed::Reason;
-use reading::source::role_of;
+use kraftlint_model::unfollowed::Reason;
+use kraftlint_reading::source::role_of;
 
 pub(super) struct Followed<'f> {
     reader: &'f Reader<'f>,

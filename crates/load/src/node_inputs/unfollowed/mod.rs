@@ -21,10 +21,10 @@ use assignments::Assignments;
 use compose::{Caller, Nodes, Projects};
 use data::DataNames;
 use followed::Followed;
-use model::unfollowed::{Line, Reason, SearchedFile, Unfollowed};
-use reading::budget::Budget;
-use reading::comments;
-use reading::words::is_listed;
+use kraftlint_model::unfollowed::{Line, Reason, SearchedFile, Unfollowed};
+use kraftlint_reading::budget::Budget;
+use kraftlint_reading::comments;
+use kraftlint_reading::words::is_listed;
 use statements::Statement;
 use tasks::{Outline, Tasks};
 use variables::{LEFT_OUT, Variables};
@@ -105,7 +105,7 @@ fn may_have_commands(file: &str) -> bool {
     let is_for_people = starts_with_any(name, &["CHANGELOG", "LICENSE", "NOTES", "README"])
         || (by_name::is_sample(name) && !by_name::is_template(name) && !by_name::has_commands(name));
     let is_ours = name.trim_start_matches('.').starts_with("kraftlint")
-        || file.split('/').any(|folder| matches!(folder, model::finished::FOLDER | "kafka-state"));
+        || file.split('/').any(|folder| matches!(folder, kraftlint_model::finished::FOLDER | "kafka-state"));
 
     !is_for_people && !is_ours && !is_listed(extension, WITHOUT_COMMANDS)
 }

@@ -1,8 +1,8 @@
 //! Finds the comments that accept an edit which no rule can judge, in files of any format.
 
 use crate::shared::delivery::digest;
-use model::unfollowed::Review;
-use reading::source::MARK;
+use kraftlint_model::unfollowed::Review;
+use kraftlint_reading::source::MARK;
 
 const RULE: [&str; 2] = ["KL903", "partly-seen"];
 const SIGNS: [&str; 5] = ["#", "//", "--", "REM", "::"];

@@ -142,7 +142,7 @@ fn is_job(name: &str, file: &str) -> bool {
 }
 
 fn has_targets(file: &str) -> bool {
-    reading::source::is_makefile(file) || file.to_ascii_lowercase().ends_with("justfile")
+    kraftlint_reading::source::is_makefile(file) || file.to_ascii_lowercase().ends_with("justfile")
 }
 
 fn is_runnable(file: &str) -> bool {

@@ -2,7 +2,7 @@
 
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
-use knowledge::script;
+use kraftlint_knowledge::script;
 
 /// The words that may stand before a command.
 const KEYWORDS: [&str; 11] = ["!", "(", "{", "do", "elif", "else", "if", "then", "time", "until", "while"];

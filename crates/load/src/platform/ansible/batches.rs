@@ -1,6 +1,6 @@
 //! `serial`: a play runs to its end for one batch of hosts, then for the next.
 
-use reading::jinja::Value;
+use kraftlint_reading::jinja::Value;
 
 /// Further batches are followed together, so that the cost of a play does not multiply with its hosts.
 const MAX_BATCHES: usize = 16;

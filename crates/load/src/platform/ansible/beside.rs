@@ -8,7 +8,7 @@ use crate::platform::machines::Machines;
 use crate::shared::firewall::changes::{self, Step};
 use crate::shared::firewall::{reloads, replay, tasks};
 use crate::shared::prelude::*;
-use model::Host;
+use kraftlint_model::Host;
 
 /// What one playbook gives the hosts. The lists are by host.
 #[derive(Default)]

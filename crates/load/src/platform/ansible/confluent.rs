@@ -11,10 +11,10 @@ use crate::platform::copies;
 use crate::platform::machines::Machines;
 use crate::shared::delivery::{Delivery, Item};
 use crate::shared::prelude::*;
-use knowledge::kafka::version::Named;
-use model::inputs::Takes;
-use model::{Evidence, Host, Witness};
-use reading::jinja::{Evaluator, Value};
+use kraftlint_knowledge::kafka::version::Named;
+use kraftlint_model::inputs::Takes;
+use kraftlint_model::{Evidence, Host, Witness};
+use kraftlint_reading::jinja::{Evaluator, Value};
 
 const TEMPLATE: &str = include_str!("confluent.j2");
 

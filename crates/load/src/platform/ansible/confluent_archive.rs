@@ -2,7 +2,7 @@
 //!
 //! Source: `binary_base_path` in `roles/variables` of confluentinc/cp-ansible.
 
-use reading::jinja::Evaluator;
+use kraftlint_reading::jinja::Evaluator;
 
 /// The folder with Kafka's tools. `release` is that of the collection.
 pub(super) fn tools(evaluator: &mut Evaluator<'_>, release: Option<&str>) -> Option<String> {

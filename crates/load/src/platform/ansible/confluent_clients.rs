@@ -8,9 +8,9 @@ use super::run::{Context, Run};
 use crate::shared::prelude::*;
 use crate::shared::program::{self, Entry, Inside};
 use crate::shared::standalone;
-use knowledge::neighbour::{self, Program, connect};
-use model::{ClientKind, Host};
-use reading::jinja::{Evaluator, Value};
+use kraftlint_knowledge::neighbour::{self, Program, connect};
+use kraftlint_model::{ClientKind, Host};
+use kraftlint_reading::jinja::{Evaluator, Value};
 
 #[derive(Clone, Copy)]
 enum Component {

@@ -9,8 +9,8 @@ use super::run::{Context, Run};
 use super::variables::Layer;
 use crate::shared::delivery::Item;
 use crate::shared::prelude::*;
-use model::subject::Subject;
-use reading::jinja::{Scope as _, Value};
+use kraftlint_model::subject::Subject;
+use kraftlint_reading::jinja::{Scope as _, Value};
 
 /// The first words of the names of its variables, without those that only steer a run, such as `deployment`.
 const FIRST_WORDS: &str = "\

@@ -4,12 +4,12 @@
 use crate::platform::{docker, docker_run};
 use crate::shared::prelude::*;
 use crate::shared::yaml_fields::at;
-use knowledge::script::{DockerRun, Edit};
-use model::Platform;
-use reading::compose::Project;
-use reading::container::{OtherOption, Switches};
-use reading::jinja;
-use reading::yaml::{Kind, NodeId};
+use kraftlint_knowledge::script::{DockerRun, Edit};
+use kraftlint_model::Platform;
+use kraftlint_reading::compose::Project;
+use kraftlint_reading::container::{OtherOption, Switches};
+use kraftlint_reading::jinja;
+use kraftlint_reading::yaml::{Kind, NodeId};
 
 pub(super) const STARTING: [&str; 2] = ["docker_container", "podman_container"];
 pub(super) const EDITING: [&str; 4] = ["lineinfile", "blockinfile", "replace", "ini_file"];

@@ -1,10 +1,10 @@
 //! YAML as Ansible reads it. Secrets become holes right here, so nothing that follows can print them.
 
 use crate::shared::prelude::*;
-use knowledge::schema;
-use knowledge::secret::is_secret_key;
-use reading::jinja::{Traced, Value};
-use reading::yaml::{Kind, NodeId, Problem, Style};
+use kraftlint_knowledge::schema;
+use kraftlint_knowledge::secret::is_secret_key;
+use kraftlint_reading::jinja::{Traced, Value};
+use kraftlint_reading::yaml::{Kind, NodeId, Problem, Style};
 
 /// Anything that is nested deeper is unknown.
 const MAX_DEPTH: usize = 32;

@@ -10,11 +10,11 @@ use super::{followed, nodes};
 use crate::shared::delivery::{Delivery, Item};
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use knowledge::script::harm;
-use model::inputs::Takes;
-use model::subject::{Route, Subject, TaskEffect};
-use reading::jinja::{Filled, Value};
-use reading::text::HOLE;
+use kraftlint_knowledge::script::harm;
+use kraftlint_model::inputs::Takes;
+use kraftlint_model::subject::{Route, Subject, TaskEffect};
+use kraftlint_reading::jinja::{Filled, Value};
+use kraftlint_reading::text::HOLE;
 
 /// These modules leave a host as it is.
 const IDLE: [&str; 16] = [

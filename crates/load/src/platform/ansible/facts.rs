@@ -7,8 +7,8 @@ use super::task::{self, Chance};
 use super::variables::{self, BYTES_OF_VARIABLE, Layer};
 use super::{data, rehearsal};
 use crate::shared::prelude::*;
-use reading::jinja::{self, Value};
-use reading::text::HOLE;
+use kraftlint_reading::jinja::{self, Value};
+use kraftlint_reading::text::HOLE;
 
 /// How deep `include_vars` is taken to look into a folder.
 const LEVELS: usize = 4;

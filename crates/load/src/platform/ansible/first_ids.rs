@@ -8,10 +8,10 @@ use super::run::{Context, Run};
 use super::setup::Setup;
 use crate::platform::machines::Machines;
 use crate::shared::prelude::*;
-use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use model::{FirstId, Host};
-use reading::jinja::{StandIn, Traced};
-use reading::text::{HOLE, Holes as _};
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_model::{FirstId, Host};
+use kraftlint_reading::jinja::{StandIn, Traced};
+use kraftlint_reading::text::{HOLE, Holes as _};
 
 /// The variables of all images end like this.
 const VARIABLE: &str = "CLUSTER_ID";

@@ -6,8 +6,8 @@ use super::roles::Role;
 use super::run::{Context, Hosts, Run, at_most};
 use super::task::{self, Chance, Task};
 use crate::shared::prelude::*;
-use reading::jinja::Value;
-use reading::text::HOLE;
+use kraftlint_reading::jinja::Value;
+use kraftlint_reading::text::HOLE;
 
 impl Run<'_, '_, '_> {
     pub(super) fn meta(&mut self, written: &Value, task: &Task<'_>, hosts: &Hosts, context: &Context) {

@@ -2,7 +2,7 @@
 //!
 //! Source: `fattributes` of `Play` and `Task`, the modules, and `config/base.yml` of ansible-core 2.19.
 
-use reading::jinja::Value;
+use kraftlint_reading::jinja::Value;
 
 /// The modules that matter for Kafka, or for the variables of later tasks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -9,9 +9,9 @@ use super::restarts::Effect;
 use super::run::{Context, Hosts, Run};
 use crate::shared::delivery::{Item, digest};
 use crate::shared::prelude::*;
-use model::handlers::{Outcome, Restart};
-use reading::jinja::{Filled, Value};
-use reading::text::HOLE;
+use kraftlint_model::handlers::{Outcome, Restart};
+use kraftlint_reading::jinja::{Filled, Value};
+use kraftlint_reading::text::HOLE;
 
 /// What a task puts at its `dest`.
 pub(super) enum Payload {
@@ -170,7 +170,7 @@ impl Run<'_, '_, '_> {
         let is_awaited = |signal: &&Signal| {
             awaited.iter().any(|name| script::fits(&signal.name, name) || script::fits(name, &signal.name))
         };
-        reading::sort::distinct(signals.iter().filter(is_awaited).map(|signal| signal.outcome))
+        kraftlint_reading::sort::distinct(signals.iter().filter(is_awaited).map(|signal| signal.outcome))
     }
 
     fn blame(&mut self, causes: &[usize], host: usize, effect: Effect, restart: Restart) {

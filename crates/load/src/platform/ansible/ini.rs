@@ -3,8 +3,8 @@
 use super::inventory::{Inventory, UNGROUPED};
 use super::{data, words};
 use crate::shared::prelude::*;
-use reading::budget::Budget;
-use reading::jinja::{Evaluator, Scope, Traced, Value};
+use kraftlint_reading::budget::Budget;
+use kraftlint_reading::jinja::{Evaluator, Scope, Traced, Value};
 
 /// Adds the contents of `file`; `None` if Ansible cannot read it either.
 pub(super) fn read(

@@ -5,8 +5,8 @@ use std::ops::Range;
 use crate::shared::prelude::*;
 use crate::shared::signs::{self, says_kafka};
 use crate::shared::yaml_slips;
-use knowledge::spelling;
-use reading::budget::{Limit, beyond};
+use kraftlint_knowledge::spelling;
+use kraftlint_reading::budget::{Limit, beyond};
 
 /// The folders in which people keep their inventories.
 pub(crate) const FOLDERS: [&str; 3] = ["inventory", "inventories", "environments"];

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::shared::prelude::*;
-use reading::budget::{Budget, Limit};
-use reading::jinja::{Traced, Value};
+use kraftlint_reading::budget::{Budget, Limit};
+use kraftlint_reading::jinja::{Traced, Value};
 
 /// An inventory with more hosts, or more groups, is not read.
 const MAX_NAMES: usize = 5_000;

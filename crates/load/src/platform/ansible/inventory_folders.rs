@@ -9,7 +9,7 @@ use super::{data, followed, ini};
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::signs;
-use reading::budget::Budget;
+use kraftlint_reading::budget::Budget;
 
 /// Ansible leaves these out of a folder.
 const IGNORED_ENDINGS: &str = ".pyc .pyo .swp .bak ~ .rpm .md .txt .rst .orig .cfg .retry";

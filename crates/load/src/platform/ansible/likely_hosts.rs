@@ -8,9 +8,9 @@ use super::run::{Context, Run};
 use super::setup::Setup;
 use crate::shared::prelude::*;
 use crate::shared::signs::{self, says_kafka};
-use model::{Form, Unread};
-use reading::budget::Budget;
-use reading::jinja::Traced;
+use kraftlint_model::{Form, Unread};
+use kraftlint_reading::budget::Budget;
+use kraftlint_reading::jinja::Traced;
 
 pub(super) const ID_KEYS: [&str; 4] = ["node.id", "broker.id", "_NODE_ID", "_BROKER_ID"];
 

@@ -4,10 +4,10 @@ use super::run::{Context, Run};
 use super::variables::is_set_by_ansible;
 use crate::shared::delivery::{Item, Mark};
 use crate::shared::prelude::*;
-use model::inputs::ENCRYPTED;
-use model::subject::Subject;
-use reading::jinja::{Scope as _, Value};
-use reading::text::HOLE;
+use kraftlint_model::inputs::ENCRYPTED;
+use kraftlint_model::subject::Subject;
+use kraftlint_reading::jinja::{Scope as _, Value};
+use kraftlint_reading::text::HOLE;
 
 /// Makes the items of one delivery.
 pub(super) struct Marker<'m, 'u, 'r, 'a> {
@@ -162,7 +162,7 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
 
 fn is_comment(line: &str) -> bool {
     starts_with_any(line.trim_start(), &["#", "//", "/*"])
-        || reading::comment_signs::split(line.trim()).is_some()
+        || kraftlint_reading::comment_signs::split(line.trim()).is_some()
 }
 
 /// The scalars of a value, each with the keys that lead to it. The order of a dictionary does not count.

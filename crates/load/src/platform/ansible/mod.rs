@@ -63,9 +63,9 @@ use crate::shared::prelude::*;
 use crate::shared::{signs, yaml_slips};
 use beside::Played;
 use inventory::Inventory;
-use model::slip::{Slip, Slips};
-use model::{Host, Variant, VariantKind};
-use reading::budget::Budget;
+use kraftlint_model::slip::{Slip, Slips};
+use kraftlint_model::{Host, Variant, VariantKind};
+use kraftlint_reading::budget::Budget;
 use repository::{Goal, Repository};
 use run::{Context, Run};
 
@@ -174,7 +174,7 @@ fn with_inventories(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)])
     let is_real = |file: &str| !is_for_tests(names.below_root(file));
     found.retain(|one| {
         is_real(reader.sources.name(one.sign.file))
-            && !reading::jinja::is_template(reader.sources.name(one.sign.file))
+            && !kraftlint_reading::jinja::is_template(reader.sources.name(one.sign.file))
     });
     let mut host_vars = Vec::new();
     if found.is_empty() {

@@ -11,10 +11,10 @@ use crate::shared::firewall::changes::{self, Change};
 use crate::shared::firewall::tasks as firewall;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
-use knowledge::kafka::mention;
-use reading::jinja::{Filled, Traced, Value};
-use reading::source::TemplateOptions;
-use reading::text::HOLE;
+use kraftlint_knowledge::kafka::mention;
+use kraftlint_reading::jinja::{Filled, Traced, Value};
+use kraftlint_reading::source::TemplateOptions;
+use kraftlint_reading::text::HOLE;
 
 /// About the memory of a task, a command or a file that is kept for a host, without its text.
 const BYTES_OF_ENTRY: usize = 1024;

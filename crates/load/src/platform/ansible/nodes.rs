@@ -11,14 +11,14 @@ use crate::platform::machines::Machines;
 use crate::platform::{docker, docker_run};
 use crate::shared::prelude::*;
 use crate::shared::{commands, owner, signs, standalone, starts};
-use knowledge::kafka::mention;
-use knowledge::kafka::version::Named;
-use knowledge::script::{Edit, PossibleEdits};
-use model::{Evidence, Host, JaasFile, Platform, Witness};
-use reading::compose::{self, Problem, Project};
-use reading::jinja::{Filled, Traced, Value};
-use reading::properties;
-use reading::text::{HOLE, Holes as _};
+use kraftlint_knowledge::kafka::mention;
+use kraftlint_knowledge::kafka::version::Named;
+use kraftlint_knowledge::script::{Edit, PossibleEdits};
+use kraftlint_model::{Evidence, Host, JaasFile, Platform, Witness};
+use kraftlint_reading::compose::{self, Problem, Project};
+use kraftlint_reading::jinja::{Filled, Traced, Value};
+use kraftlint_reading::properties;
+use kraftlint_reading::text::{HOLE, Holes as _};
 
 const UNKNOWN_LINES: &str = "a part of the template depends on a value that is only known when Ansible runs";
 

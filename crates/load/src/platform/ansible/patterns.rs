@@ -2,7 +2,7 @@
 
 use super::inventory::Inventory;
 use crate::shared::prelude::*;
-use reading::budget::Budget;
+use kraftlint_reading::budget::Budget;
 use regex::Regex;
 
 /// It takes about as long to compile a regular expression as these steps of a template do.

@@ -7,7 +7,7 @@ use super::task::{Chance, Module, Task};
 use super::variables::{Layer, PlayVariables};
 use super::{batches, patterns};
 use crate::shared::prelude::*;
-use reading::jinja::{Evaluator, Traced, Value};
+use kraftlint_reading::jinja::{Evaluator, Traced, Value};
 
 /// The hosts of a play.
 #[derive(Default)]

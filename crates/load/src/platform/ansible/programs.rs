@@ -10,11 +10,11 @@ use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::rendered::{ClientFile, HostScript};
 use crate::shared::signs;
-use knowledge::neighbour::variables::names_servers;
-use model::Host;
-use reading::compose::Problem;
-use reading::jinja::{Filled, Traced, Value};
-use reading::text::{HOLE, Holes as _};
+use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_model::Host;
+use kraftlint_reading::compose::Problem;
+use kraftlint_reading::jinja::{Filled, Traced, Value};
+use kraftlint_reading::text::{HOLE, Holes as _};
 
 /// A key with one of these tells the copies of a program apart.
 const OF_ONE_COPY: [&str; 7] =

@@ -4,7 +4,7 @@ use super::roles::Role;
 use super::task::Chance;
 use super::variables::Moment;
 use crate::shared::prelude::*;
-use reading::jinja::Value;
+use kraftlint_reading::jinja::Value;
 
 #[derive(Default)]
 pub(super) struct Progress {

@@ -6,10 +6,10 @@ use super::inventory::Inventory;
 use super::run::{Context, Hosts, Run};
 use super::task::{Chance, Task};
 use super::{rehearsal, variables};
-use reading::budget::Budget;
-use reading::jinja::{Traced, Value};
-use reading::source::Span;
-use reading::text::HOLE;
+use kraftlint_reading::budget::Budget;
+use kraftlint_reading::jinja::{Traced, Value};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::HOLE;
 
 const FOR_HOST: [&str; 3] = ["name", "hostname", "host"];
 const FOR_GROUPS: [&str; 3] = ["groupname", "groups", "group"];

@@ -6,7 +6,7 @@
 use std::cell::Cell;
 
 use crate::shared::prelude::*;
-use reading::jinja::{StandIn, StandInKind, Traced, Value};
+use kraftlint_reading::jinja::{StandIn, StandInKind, Traced, Value};
 
 #[derive(Default)]
 pub(super) struct Rehearsal {

@@ -5,9 +5,9 @@ use super::run::{Context, Hosts, Run};
 use super::task::{Chance, Module, Task};
 use crate::shared::delivery::{Delivery, Item};
 use crate::shared::prelude::*;
-use knowledge::script::harm;
-use model::inputs::Takes;
-use reading::jinja::Value;
+use kraftlint_knowledge::script::harm;
+use kraftlint_model::inputs::Takes;
+use kraftlint_reading::jinja::Value;
 
 impl Run<'_, '_, '_> {
     pub(super) fn record_removals(&mut self, written: &Value, hosts: &Hosts, context: &Context) {

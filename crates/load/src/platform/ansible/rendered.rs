@@ -1,9 +1,9 @@
 //! Makes a file of the run from what a template has given.
 
 use crate::shared::prelude::*;
-use reading::jinja::{ANY_LINES, Filled, Traced};
-use reading::properties;
-use reading::text::{Encoding, HOLE};
+use kraftlint_reading::jinja::{ANY_LINES, Filled, Traced};
+use kraftlint_reading::properties;
+use kraftlint_reading::text::{Encoding, HOLE};
 
 /// Adds a rendered file, and gives its text.
 ///

@@ -9,10 +9,10 @@ use super::variables::Layer;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::signs;
-use model::slip::Slip;
-use reading::budget::Limit;
-use reading::jinja::Value;
-use reading::text::HOLE;
+use kraftlint_model::slip::Slip;
+use kraftlint_reading::budget::Limit;
+use kraftlint_reading::jinja::Value;
+use kraftlint_reading::text::HOLE;
 
 /// The endings of files with variables or tasks, in the order in which Ansible tries them.
 const ENDINGS: [&str; 4] = ["", ".yml", ".yaml", ".json"];

@@ -6,9 +6,9 @@ use super::run::{Context, Run};
 use super::setup::Setup;
 use super::task::{Module, Task};
 use crate::shared::prelude::*;
-use knowledge::script::harm;
-use reading::jinja::Value;
-use reading::text::HOLE;
+use kraftlint_knowledge::script::harm;
+use kraftlint_reading::jinja::Value;
+use kraftlint_reading::text::HOLE;
 
 /// Words in the names of roles and services for the programs beside Kafka.
 pub(super) const NEIGHBOURS: [&str; 10] = [

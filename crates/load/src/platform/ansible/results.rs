@@ -3,7 +3,7 @@
 use super::run::{Context, Hosts, Run};
 use super::task::{self, Chance, Module, Task};
 use crate::shared::prelude::*;
-use reading::jinja::{self, StandIn, StandInKind, Traced, Value};
+use kraftlint_reading::jinja::{self, StandIn, StandInKind, Traced, Value};
 
 /// One round of a task.
 #[derive(Clone, Copy)]

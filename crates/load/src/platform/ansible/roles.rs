@@ -5,8 +5,8 @@ use super::repository::{MAX_DEPTH, Repository, TOO_DEEP};
 use super::variables::Layer;
 use crate::shared::prelude::*;
 use crate::shared::signs::says_kafka;
-use reading::budget::Budget;
-use reading::jinja::Value;
+use kraftlint_reading::budget::Budget;
+use kraftlint_reading::jinja::Value;
 
 /// It takes about as long to find a role as these steps of a template do.
 const STEPS_OF_ROLE: usize = 200;

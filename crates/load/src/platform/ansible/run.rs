@@ -15,9 +15,9 @@ use super::task::{self, Chance, Module, Task};
 use super::variables::{self, HostVariables, Layer, PlayVariables, TaskVariables, Variables, World};
 use super::{followed, rehearsal};
 use crate::shared::prelude::*;
-use reading::budget::Budget;
-use reading::jinja::{Evaluator, Failures, Traced, Value};
-use reading::text::HOLE;
+use kraftlint_reading::budget::Budget;
+use kraftlint_reading::jinja::{Evaluator, Failures, Traced, Value};
+use kraftlint_reading::text::HOLE;
 
 /// It takes about as long to go to a task or a play as these steps of a template do.
 const STEPS_OF_TASK: usize = 50;

@@ -4,8 +4,8 @@ use super::task::Chance;
 use crate::shared::delivery::Delivery;
 use crate::shared::firewall::changes::Step;
 use crate::shared::prelude::*;
-use model::handlers::Outcome;
-use reading::jinja::{Filled, Missing, Traced, Value};
+use kraftlint_model::handlers::Outcome;
+use kraftlint_reading::jinja::{Filled, Missing, Traced, Value};
 
 #[derive(Default)]
 pub(super) struct Setup {
@@ -95,7 +95,7 @@ impl Setup {
 
     /// The file at `path` has other contents from now on.
     pub(super) fn forget(&mut self, path: &str) {
-        if !path.contains(reading::text::HOLE) {
+        if !path.contains(kraftlint_reading::text::HOLE) {
             self.files.iter_mut().filter(|file| file.path == path).for_each(|file| file.contents = None);
         }
     }
@@ -112,7 +112,8 @@ impl Setup {
     pub(super) fn write(&mut self, mut new: Written) {
         // Two paths with holes may differ.
         let is_same = |old: &Written| {
-            old.path == new.path && (old.template == new.template || !new.path.contains(reading::text::HOLE))
+            old.path == new.path
+                && (old.template == new.template || !new.path.contains(kraftlint_reading::text::HOLE))
         };
         if let Some(old) = self.files.iter().position(is_same).map(|at| self.files.remove(at)) {
             let text = |file: &Written| file.contents.as_ref().map(|filled| filled.text.as_str().to_owned());

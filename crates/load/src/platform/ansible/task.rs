@@ -3,7 +3,7 @@
 pub(super) use super::followed::Module;
 use super::{followed, words};
 use crate::shared::prelude::*;
-use reading::jinja::{Evaluator, Value};
+use kraftlint_reading::jinja::{Evaluator, Value};
 
 /// Whether something happens on a host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

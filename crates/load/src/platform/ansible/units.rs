@@ -4,10 +4,10 @@ use super::rendered::as_file;
 use super::setup::{Setup, Written};
 use super::task::Chance;
 use crate::shared::prelude::*;
-use knowledge::script::ServerStart;
-use model::OtherFile;
-use reading::jinja::{ANY_LINES, Traced};
-use reading::text::HOLE;
+use kraftlint_knowledge::script::ServerStart;
+use kraftlint_model::OtherFile;
+use kraftlint_reading::jinja::{ANY_LINES, Traced};
+use kraftlint_reading::text::HOLE;
 
 /// Adds a unit with its drop-in files, so that it is read like one on disk.
 pub(super) fn add(reader: &mut Reader<'_>, setup: &Setup, unit: &Written, text: &Traced) -> FileId {

@@ -4,7 +4,7 @@ use super::beside::Played;
 use super::setup::Written;
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use model::{Form, Unread};
+use kraftlint_model::{Form, Unread};
 
 pub(super) fn find(sources: &Sources, results: &[Played]) -> Option<Unread> {
     let files = results.iter().flat_map(|played| &played.setups).flat_map(|setup| &setup.files);

@@ -11,9 +11,9 @@ use super::setup::Setup;
 use crate::platform::machines::Machines;
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use reading::budget::Budget;
-use reading::jinja::{Traced, Value};
-use reading::text::HOLE;
+use kraftlint_reading::budget::Budget;
+use kraftlint_reading::jinja::{Traced, Value};
+use kraftlint_reading::text::HOLE;
 
 const QUORUMS: [&str; 4] =
     ["quorum.voters", "quorum.bootstrap.servers", "_QUORUM_VOTERS", "_QUORUM_BOOTSTRAP_SERVERS"];

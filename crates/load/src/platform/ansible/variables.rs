@@ -8,9 +8,9 @@ use super::data;
 use super::inventory::Inventory;
 use super::rehearsal::{self, Rehearsal};
 use crate::shared::prelude::*;
-use reading::budget::Budget;
-use reading::jinja::{Scope, StandIn, StandInKind, Traced, Value};
-use reading::text::HOLE;
+use kraftlint_reading::budget::Budget;
+use kraftlint_reading::jinja::{Scope, StandIn, StandInKind, Traced, Value};
+use kraftlint_reading::text::HOLE;
 
 /// About the memory of a variable without its value.
 pub(super) const BYTES_OF_VARIABLE: usize = 128;

@@ -7,7 +7,7 @@ use super::repository::Repository;
 use super::run::{Run, STEPS_OF_MEMBER};
 use super::variables::Layer;
 use crate::shared::prelude::*;
-use reading::jinja::Value;
+use kraftlint_reading::jinja::Value;
 
 impl Run<'_, '_, '_> {
     /// Those beside the playbook count more than those beside the inventory.

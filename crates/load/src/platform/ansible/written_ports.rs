@@ -1,9 +1,9 @@
 //! Whether the unknown lines in the template of a compose file leave the ports of a service as they are written.
 
 use crate::shared::prelude::*;
-use reading::compose::Service;
-use reading::jinja::Filled;
-use reading::text::HOLE;
+use kraftlint_reading::compose::Service;
+use kraftlint_reading::jinja::Filled;
+use kraftlint_reading::text::HOLE;
 
 /// Does the service have a list of ports to which no unknown line can add? A second `ports` key would not be valid.
 pub(super) fn are_all(reader: &Reader<'_>, service: &Service, filled: &Filled) -> bool {

@@ -3,10 +3,11 @@
 use super::recipes;
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
-use knowledge::image::{self, reference::Reference};
-use model::DeploymentRef;
-use model::storage::mounts::is_at_or_below;
-use reading::compose::Build;
+use kraftlint_knowledge::image;
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_model::DeploymentRef;
+use kraftlint_model::storage::mounts::is_at_or_below;
+use kraftlint_reading::compose::Build;
 
 /// A Dockerfile that nothing builds, and what it copies into its image.
 struct Unbuilt {

@@ -9,12 +9,12 @@ use crate::options::Local;
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
-use knowledge::image::reference::{Reference, has_repository};
-use knowledge::image::{self};
-use knowledge::kafka::mention;
-use model::BuildSource;
-use reading::compose::Build;
-use reading::text::HOLE;
+use kraftlint_knowledge::image;
+use kraftlint_knowledge::image::reference::{Reference, has_repository};
+use kraftlint_knowledge::kafka::mention;
+use kraftlint_model::BuildSource;
+use kraftlint_reading::compose::Build;
+use kraftlint_reading::text::HOLE;
 use recipes::Recipe;
 
 /// Gives the containers of Docker the builds of the images that they only name. Pods have theirs already.

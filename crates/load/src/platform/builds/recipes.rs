@@ -7,10 +7,10 @@ use crate::shared::prelude::*;
 use crate::shared::resolved::{self, Folder, ResolvedCommand, is_on_host};
 use crate::shared::routines::{self, Routine, Step};
 use crate::shared::value::Value;
-use knowledge::image::dockerfile;
-use reading::compose::Build;
-use reading::source::is_makefile;
-use reading::text::HOLE;
+use kraftlint_knowledge::image::dockerfile;
+use kraftlint_reading::compose::Build;
+use kraftlint_reading::source::is_makefile;
+use kraftlint_reading::text::HOLE;
 
 /// The options of `docker build` that take no value.
 const SWITCHES: [&str; 8] =

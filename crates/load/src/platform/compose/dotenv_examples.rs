@@ -4,10 +4,10 @@ use super::example_values::is_left_to_fill_in;
 use super::host_identities::{Host, is_host, shared_identities};
 use crate::shared::examples::{example_of, lacks_env_file};
 use crate::shared::prelude::*;
-use model::{DeploymentRef, Loaded};
-use reading::compose::DotenvExample;
-use reading::dotenv::{self, Dotenv};
-use reading::interpolate::{Unset, Value};
+use kraftlint_model::{DeploymentRef, Loaded};
+use kraftlint_reading::compose::DotenvExample;
+use kraftlint_reading::dotenv::{self, Dotenv};
+use kraftlint_reading::interpolate::{Unset, Value};
 
 /// An example of `.env`.
 struct Example {

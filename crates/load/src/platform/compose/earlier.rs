@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use super::{Started, nodes};
 use crate::shared::prelude::*;
-use model::DeploymentRef;
-use model::stage::{Recorded, Stages};
-use reading::compose::{Basis, Start, stage_in};
+use kraftlint_model::DeploymentRef;
+use kraftlint_model::stage::{Recorded, Stages};
+use kraftlint_reading::compose::{Basis, Start, stage_in};
 
 /// An earlier start, with its project.
 type Old = (DeploymentRef, Recorded);

@@ -5,12 +5,12 @@ use super::nodes;
 use crate::shared::assumed::Provisional;
 use crate::shared::examples::example_of;
 use crate::shared::prelude::*;
-use knowledge::image::variable::is_for_image;
-use model::DeploymentRef;
-use reading::compose::{Problem, Project, Service};
-use reading::container::{OtherOption, VARIABLES_FROM};
-use reading::dotenv::{self, Dotenv};
-use reading::interpolate::{Unset, Value};
+use kraftlint_knowledge::image::variable::is_for_image;
+use kraftlint_model::DeploymentRef;
+use kraftlint_reading::compose::{Problem, Project, Service};
+use kraftlint_reading::container::{OtherOption, VARIABLES_FROM};
+use kraftlint_reading::dotenv::{self, Dotenv};
+use kraftlint_reading::interpolate::{Unset, Value};
 
 /// The examples of the missing env files of all nodes.
 #[derive(Default)]

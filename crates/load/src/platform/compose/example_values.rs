@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use super::nodes;
 use crate::shared::prelude::*;
-use knowledge::kafka::{cluster_id, placeholder};
-use knowledge::secret::is_secret_key;
+use kraftlint_knowledge::kafka::{cluster_id, placeholder};
+use kraftlint_knowledge::secret::is_secret_key;
 
 /// The value of a variable in an example, with a hole for each placeholder.
 pub(super) fn without_placeholders(name: &str, value: &Text) -> Text {

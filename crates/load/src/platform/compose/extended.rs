@@ -2,7 +2,7 @@
 
 use crate::shared::identity::{Key, addresses};
 use crate::shared::prelude::*;
-use reading::compose::{Project, Service};
+use kraftlint_reading::compose::{Project, Service};
 
 /// A service is not a template if it has the voters of a running one, and a machine of its own.
 pub(super) fn keep_nodes(projects: &mut [Project]) {

@@ -3,7 +3,7 @@
 use super::nodes;
 use crate::shared::examples::variable_at_start;
 use crate::shared::prelude::*;
-use model::{DeploymentRef, Loaded};
+use kraftlint_model::{DeploymentRef, Loaded};
 
 /// One host runs at most a controller and a broker. A project with more nodes is a cluster of its own.
 const MOST_NODES_OF_HOST: usize = 2;

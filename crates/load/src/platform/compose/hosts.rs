@@ -6,10 +6,10 @@ use super::stages::{self, Shared};
 use super::{Started, nodes};
 use crate::platform::copies;
 use crate::shared::prelude::*;
-use model::stage::{Stage, StageKind};
-use model::{DeploymentRef, Host};
-use reading::budget::Budget;
-use reading::compose::{Basis, Project, stage_in};
+use kraftlint_model::stage::{Stage, StageKind};
+use kraftlint_model::{DeploymentRef, Host};
+use kraftlint_reading::budget::Budget;
+use kraftlint_reading::compose::{Basis, Project, stage_in};
 
 /// Where the nodes of a project are in their cluster.
 struct Seat {

@@ -19,11 +19,11 @@ use std::sync::Arc;
 use super::docker;
 use crate::shared::prelude::*;
 use env_examples::EnvExamples;
-use model::stage::Stage;
-use model::{DeploymentRef, Host, Platform};
-use reading::compose::{self, Basis, Command, Known, Problem, Project, Start, Starts};
-use reading::source::ReadError;
-use reading::text::HOLE;
+use kraftlint_model::stage::Stage;
+use kraftlint_model::{DeploymentRef, Host, Platform};
+use kraftlint_reading::compose::{self, Basis, Command, Known, Problem, Project, Start, Starts};
+use kraftlint_reading::source::ReadError;
+use kraftlint_reading::text::HOLE;
 
 /// A project, and how it is started.
 #[derive(Default)]

@@ -1,9 +1,9 @@
 //! A first look at the services of a compose file. It only decides which overlays matter; `container` finds the real nodes.
 
 use crate::shared::prelude::*;
-use knowledge::image;
-use knowledge::neighbour::variables::is_message_size_limit;
-use reading::compose::{Project, Purpose, Service};
+use kraftlint_knowledge::image;
+use kraftlint_knowledge::neighbour::variables::is_message_size_limit;
+use kraftlint_reading::compose::{Project, Purpose, Service};
 
 pub(super) const IDS: [&str; 2] = ["NODE_ID", "BROKER_ID"];
 pub(super) const VOTERS: [&str; 2] = ["VOTERS", "QUORUM_BOOTSTRAP_SERVERS"];

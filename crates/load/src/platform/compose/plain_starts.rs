@@ -5,10 +5,10 @@
 use super::{Started, hosts, nodes, stages};
 use crate::shared::plain_values::{self, CallIndex, KnownStarts, Source};
 use crate::shared::prelude::*;
-use model::DeploymentRef;
-use model::doubts::About;
-use model::stage::{ReplacedValues, Stage, StageKind};
-use reading::compose::{Basis, Start};
+use kraftlint_model::DeploymentRef;
+use kraftlint_model::doubts::About;
+use kraftlint_model::stage::{ReplacedValues, Stage, StageKind};
+use kraftlint_reading::compose::{Basis, Start};
 
 /// The name of its stage, or the end of that name if its files have several.
 const NAME: &str = "plain";

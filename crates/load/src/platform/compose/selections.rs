@@ -1,8 +1,8 @@
 //! Which services of different profiles run at the same time.
 
 use crate::shared::prelude::*;
-use model::stage::Selection;
-use reading::compose::{Basis, Project, Start, Starts};
+use kraftlint_model::stage::Selection;
+use kraftlint_reading::compose::{Basis, Project, Start, Starts};
 
 /// Each way in which the profiles of a project are switched on. Empty if it has none.
 pub(super) fn selections(project: &Project, starts: &Starts) -> Vec<Selection> {

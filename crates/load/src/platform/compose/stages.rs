@@ -2,10 +2,10 @@
 
 use super::{Started, nodes};
 use crate::shared::prelude::*;
-use model::DeploymentRef;
-use model::stage::{BASE_ALONE, Stage, StageKind};
-use reading::compose::{Basis, Start, is_default_file, stage_in};
-use reading::sort::Union;
+use kraftlint_model::DeploymentRef;
+use kraftlint_model::stage::{BASE_ALONE, Stage, StageKind};
+use kraftlint_reading::compose::{Basis, Start, is_default_file, stage_in};
+use kraftlint_reading::sort::Union;
 
 /// With more files, a title only has the first and the last two.
 const MAX_IN_TITLE: usize = 4;

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use super::targets::Target;
 use crate::shared::prelude::*;
 use crate::shared::{commands, owner, standalone, starts};
-use knowledge::script::PossibleEdits;
-use reading::interpolate::{Unset, Value, interpolate};
-use reading::{dotenv, properties};
+use kraftlint_knowledge::script::PossibleEdits;
+use kraftlint_reading::interpolate::{Unset, Value, interpolate};
+use kraftlint_reading::{dotenv, properties};
 
 /// The node that `template` gives a host. `scripts` are those that name the template.
 pub(super) fn node(

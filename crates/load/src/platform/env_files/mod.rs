@@ -14,10 +14,10 @@ use super::machines::Machines;
 use super::{copies, docker};
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use model::Platform;
-use reading::budget::{Budget, Limit, beyond};
-use reading::compose::{self, Problem, Project, Starts};
-use reading::{dotenv, jinja};
+use kraftlint_model::Platform;
+use kraftlint_reading::budget::{Budget, Limit, beyond};
+use kraftlint_reading::compose::{self, Problem, Project, Starts};
+use kraftlint_reading::{dotenv, jinja};
 use targets::{EnvFile, Target, Template};
 
 /// How many folders are searched for the template of an env file, beginning with its own.

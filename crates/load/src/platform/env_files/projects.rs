@@ -4,9 +4,9 @@ use super::targets::{Target, Template};
 use crate::platform::compose::{Started, word_for};
 use crate::shared::examples::as_dotenv_example;
 use crate::shared::prelude::*;
-use knowledge::image::variable::has_prefix;
-use model::Host;
-use reading::compose::{Basis, Problem, Project, Start, stage_in};
+use kraftlint_knowledge::image::variable::has_prefix;
+use kraftlint_model::Host;
+use kraftlint_reading::compose::{Basis, Problem, Project, Start, stage_in};
 
 /// The positions of the projects that have the same first file.
 pub(super) fn by_base(projects: &[Started]) -> Vec<Vec<usize>> {

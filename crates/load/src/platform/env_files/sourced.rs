@@ -4,8 +4,8 @@ use super::targets::EnvFile;
 use crate::platform::compose::Started;
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use reading::compose::{self, Project};
-use reading::dotenv;
+use kraftlint_reading::compose::{self, Project};
+use kraftlint_reading::dotenv;
 
 /// The scripts that run `envsubst`.
 pub(super) fn fillers(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<FileId> {
@@ -84,5 +84,5 @@ fn is_template(name: &str) -> bool {
 
 /// The folder whose files a script works with.
 fn home(script: &str) -> &str {
-    model::folders::setup(script, |_| true)
+    kraftlint_model::folders::setup(script, |_| true)
 }

@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use knowledge::image::variable::has_prefix;
-use model::Host;
+use kraftlint_knowledge::image::variable::has_prefix;
+use kraftlint_model::Host;
 
 /// A compose project or a property file, with the variables that it uses for a server.
 pub(super) struct Template {

@@ -9,9 +9,9 @@ use super::workload::Workload;
 use super::{ordinals, updates, validation};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::schema::Type;
-use model::admission::{BadValue, Fault};
-use reading::size::Units;
+use kraftlint_knowledge::schema::Type;
+use kraftlint_model::admission::{BadValue, Fault};
+use kraftlint_reading::size::Units;
 
 const LONGEST_CONTAINER_PORT: usize = 15;
 const LONGEST_SERVICE_PORT: usize = 63;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::dependencies;
 use crate::shared::prelude::*;
 use crate::shared::signs::{self, names_server};
-use reading::source::render::Release;
+use kraftlint_reading::source::render::Release;
 
 /// A folder with a `Chart.yaml`.
 pub(crate) struct Chart {

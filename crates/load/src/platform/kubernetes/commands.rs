@@ -2,7 +2,7 @@
 
 use super::objects::{Object, Objects};
 use crate::shared::prelude::*;
-use knowledge::script::Input;
+use kraftlint_knowledge::script::Input;
 
 /// The options whose value may be the next word.
 const WITH_VALUE: [&str; 23] = [

@@ -8,10 +8,10 @@ use super::services::Services;
 use super::workload::{Workload, is_kafka};
 use super::{bad_values, network_policies, operators, ordinals, pods, processes, updates, validation};
 use crate::shared::prelude::*;
-use knowledge::neighbour;
-use model::admission::Admission;
-use model::doubts::{Cause, Doubt};
-use model::{Aspect, Phase, Platform, Resources, Unread};
+use kraftlint_knowledge::neighbour;
+use kraftlint_model::admission::Admission;
+use kraftlint_model::doubts::{Cause, Doubt};
+use kraftlint_model::{Aspect, Phase, Platform, Resources, Unread};
 
 pub(super) fn read<'m>(
     group: &'m Group<'m>,

@@ -6,7 +6,7 @@ use super::substitution::is_plain;
 use super::workload::Workload;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::{ClaimTemplate, Field, FixedSpec, ObjectName, PoolStorage, PoolVolume};
+use kraftlint_model::{ClaimTemplate, Field, FixedSpec, ObjectName, PoolStorage, PoolVolume};
 
 pub(super) fn name_of(group: &Group<'_>, object: &Object) -> ObjectName {
     let overlays = group.all.overlays.of([object.file()]);

@@ -10,7 +10,7 @@ use super::operators::{kinds, release::Installed};
 use super::substitution::is_plain;
 use crate::platform::builds::Builds;
 use crate::shared::prelude::*;
-use reading::budget::Budget;
+use kraftlint_reading::budget::Budget;
 
 /// Objects by kind and name.
 type Named<'m> = HashMap<(&'m str, &'m str), Vec<&'m Object>>;

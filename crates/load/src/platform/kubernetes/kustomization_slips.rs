@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use super::objects::{Object, Objects, is_kustomization};
 use crate::shared::prelude::*;
 use crate::shared::{signs, yaml_slips};
-use knowledge::spelling;
-use model::slip::{NameKind, Slip, Slips};
+use kraftlint_knowledge::spelling;
+use kraftlint_model::slip::{NameKind, Slip, Slips};
 
 const FIELDS: &str = "\
     apiVersion bases buildMetadata commonAnnotations commonLabels components configMapGenerator \
@@ -41,7 +41,7 @@ pub(crate) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> Sli
 }
 
 fn has_tag(line: &str) -> bool {
-    reading::jinja::has_tags(line) || line.starts_with(['$', '%'])
+    kraftlint_reading::jinja::has_tags(line) || line.starts_with(['$', '%'])
 }
 
 /// Any word may be a path, because the key before it may be the one that is broken.

@@ -9,10 +9,10 @@ use super::replaced::{self, Replaced};
 use crate::shared::prelude::*;
 use crate::shared::signs::names_server;
 use crate::shared::value::Value;
-use knowledge::neighbour;
-use knowledge::strimzi::CLUSTER_LABEL;
-use reading::source::Content;
-use reading::yaml;
+use kraftlint_knowledge::neighbour;
+use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
+use kraftlint_reading::source::Content;
+use kraftlint_reading::yaml;
 
 /// The keys of a kustomization that leave the containers as they are.
 pub(super) const HARMLESS: [&str; 9] = [

@@ -1,7 +1,7 @@
 //! The labels by which a Service selects the pods of a workload.
 
 use super::objects::Object;
-use knowledge::kubernetes::{POD_INDEX_LABEL, POD_NAME_LABEL};
+use kraftlint_knowledge::kubernetes::{POD_INDEX_LABEL, POD_NAME_LABEL};
 
 pub(super) type Label = (String, String);
 

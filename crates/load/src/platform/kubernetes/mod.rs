@@ -49,13 +49,13 @@ use applied::without_kustomize::OtherAppliers;
 use charts::Charts;
 use commands::Commands;
 use groups::Everywhere;
+use kraftlint_model::doubts::{Cause, Target};
+use kraftlint_model::{Aspect, Operator, Platform};
+use kraftlint_reading::budget::Budget;
 use kustomize::Overlays;
-use model::doubts::{Cause, Target};
-use model::{Aspect, Operator, Platform};
 use objects::Objects;
 use operators::release::{Installed, STRIMZI};
 use operators::strimzi_clients;
-use reading::budget::Budget;
 use render::Rendered;
 
 /// What later phases need of the manifests.

@@ -5,8 +5,8 @@ use super::objects::Object;
 use super::substitution::is_plain;
 use super::uses::Uses;
 use crate::shared::prelude::*;
-use knowledge::strimzi::CLUSTER_LABEL;
-use model::InvalidObject;
+use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
+use kraftlint_model::InvalidObject;
 
 /// The objects of a group that replace an earlier one.
 pub(super) fn find<'m>(group: &Group<'m>, uses: &Uses<'m>) -> Vec<InvalidObject> {

@@ -5,8 +5,8 @@
 use super::groups::Group;
 use super::objects::Object;
 use crate::shared::value::Value;
-use knowledge::kubernetes::POD_LABELS;
-use model::{NetworkPolicy, Peer, Rule};
+use kraftlint_knowledge::kubernetes::POD_LABELS;
+use kraftlint_model::{NetworkPolicy, Peer, Rule};
 
 #[derive(Clone, Copy)]
 pub(super) enum Direction {

@@ -6,12 +6,12 @@ use std::ops::Range;
 
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::bitnami_chart::Version;
-use model::applied::Deployer;
-use reading::parallel;
-use reading::source::File;
-use reading::text::Encoding;
-use reading::yaml::{self, Problem};
+use kraftlint_knowledge::bitnami_chart::Version;
+use kraftlint_model::applied::Deployer;
+use kraftlint_reading::parallel;
+use kraftlint_reading::source::File;
+use kraftlint_reading::text::Encoding;
+use kraftlint_reading::yaml::{self, Problem};
 
 /// A resource of Kubernetes, or a kustomization.
 pub(crate) struct Object {
@@ -113,7 +113,7 @@ pub(crate) struct Made {
     pub(crate) inputs: Vec<FileId>,
     /// The places of the holes whose value is random, and another one each time that the set is applied.
     pub(crate) redrawn: Vec<Span>,
-    pub(crate) variant: model::Variant,
+    pub(crate) variant: kraftlint_model::Variant,
     pub(crate) installers: Vec<Installer>,
 }
 

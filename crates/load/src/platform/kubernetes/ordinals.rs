@@ -7,9 +7,9 @@ use std::ops::Range;
 use super::objects::Object;
 use super::substitution::is_plain;
 use super::workload::{self, Workload, is_kafka};
-use knowledge::image::scripts::uses_entrypoint;
-use model::{Form, Unread};
-use reading::text::Text;
+use kraftlint_knowledge::image::scripts::uses_entrypoint;
+use kraftlint_model::{Form, Unread};
+use kraftlint_reading::text::Text;
 
 /// With more pods, one instance stands for all.
 const MAX_PODS: u32 = 100;

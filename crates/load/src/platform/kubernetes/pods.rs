@@ -7,9 +7,8 @@ use super::workload::{self, Workload};
 use super::{fixed, ordinals, service_links, substitution, variables, volumes};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::Phase;
-use model::storage::mounts::provider;
-use model::{Action, Pod, PodCommand, Probe, StatefulSet};
+use kraftlint_model::storage::mounts::provider;
+use kraftlint_model::{Action, Phase, Pod, PodCommand, Probe, StatefulSet};
 
 /// Reads the pod of a workload. `main` is the index of its main process in the deployment.
 pub(super) fn read<'m>(

@@ -10,16 +10,15 @@ use super::{bitnami, ordinals, variables, volumes};
 use crate::platform::copies;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::certificate;
-use knowledge::image::reference::Reference;
-use knowledge::image::scripts::{may_read_from, only_leads_to_entrypoint};
-use knowledge::image::variable::without_prefix;
-use knowledge::image::{self, Facts};
-use model::{Endpoint, EndpointKind, Instance, Networking, Phase};
-use reading::budget::beyond;
-use reading::container::OtherOption;
-use reading::container::Words;
-use reading::{comments, jinja};
+use kraftlint_knowledge::certificate;
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::scripts::{may_read_from, only_leads_to_entrypoint};
+use kraftlint_knowledge::image::variable::without_prefix;
+use kraftlint_knowledge::image::{self, Facts};
+use kraftlint_model::{Endpoint, EndpointKind, Instance, Networking, Phase};
+use kraftlint_reading::budget::beyond;
+use kraftlint_reading::container::{OtherOption, Words};
+use kraftlint_reading::{comments, jinja};
 
 /// The processes of each instance. `is_scaled`: an autoscaler changes the number of its pods.
 pub(super) fn of<'m>(
@@ -33,7 +32,7 @@ pub(super) fn of<'m>(
         group.patches().any(|overlay| overlay.may_scale(object)) || is_scaled && is_kafka(group, main);
     let count = if may_scale { Some(Text::hole(name.span())) } else { object.root.text("spec.replicas") };
     let mut ordinals = ordinals::of(workload, count.as_ref());
-    let shared = Arc::new(model::Workload::new(name.clone(), count));
+    let shared = Arc::new(kraftlint_model::Workload::new(name.clone(), count));
     let numbered =
         |ordinal| Arc::new(instance(workload, services, Instance::copy_of(Arc::clone(&shared), ordinal)));
 

@@ -2,10 +2,10 @@
 
 use super::services::Services;
 use super::workload::Workload;
-use knowledge::image::reference::Reference;
-use knowledge::image::scripts::only_leads_to_entrypoint;
-use knowledge::{image, neighbour};
-use model::{Process, ServiceLink};
+use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::scripts::only_leads_to_entrypoint;
+use kraftlint_knowledge::{image, neighbour};
+use kraftlint_model::{Process, ServiceLink};
 
 /// The first Service because of which a container does not start.
 pub(super) fn find(

@@ -9,8 +9,8 @@ use super::ordinals;
 use super::substitution::{self, is_plain};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::kubernetes::POD_LABELS;
-use model::{Endpoint, EndpointKind, Instance, Service, ServicePort};
+use kraftlint_knowledge::kubernetes::POD_LABELS;
+use kraftlint_model::{Endpoint, EndpointKind, Instance, Service, ServicePort};
 
 /// The Services of a group.
 pub(super) struct Services<'m> {

@@ -4,8 +4,8 @@
 use std::ops::Range;
 
 use crate::shared::prelude::*;
-use reading::jinja;
-use reading::text::HOLE;
+use kraftlint_reading::jinja;
+use kraftlint_reading::text::HOLE;
 
 /// No part is longer, which keeps the search linear.
 const LONGEST: usize = 256;

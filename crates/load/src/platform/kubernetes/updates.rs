@@ -9,9 +9,9 @@ use super::services::Services;
 use super::workload::Workload;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::kubernetes::decoded;
-use model::Field;
-use model::admission::{FixedObject, Updates};
+use kraftlint_knowledge::kubernetes::decoded;
+use kraftlint_model::Field;
+use kraftlint_model::admission::{FixedObject, Updates};
 
 /// By the name of the workload, or of the resource that Confluent's operator makes one of.
 pub(super) fn read<'m>(

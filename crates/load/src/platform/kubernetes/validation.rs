@@ -7,9 +7,9 @@ use super::substitution::is_plain;
 use super::uses::Uses;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::schema::{self, Demand, Field, Type};
-use knowledge::{field_names, spelling};
-use model::{Flaw, InvalidField, InvalidObject};
+use kraftlint_knowledge::schema::{self, Demand, Field, Type};
+use kraftlint_knowledge::{field_names, spelling};
+use kraftlint_model::{Flaw, InvalidField, InvalidObject};
 
 pub(super) fn invalid_objects(group: &Group<'_>) -> Vec<InvalidObject> {
     if !group.is_for_kafka {

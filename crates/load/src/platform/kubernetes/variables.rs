@@ -6,12 +6,12 @@ use super::workload::{self, Workload, has_kafka_image};
 use crate::shared::prelude::*;
 use crate::shared::references::{self, without_references};
 use crate::shared::value::Value;
-use knowledge::kubernetes::{self, POD_INDEX_LABEL, POD_NAME_LABEL};
-use knowledge::neighbour::variables::names_servers;
-use knowledge::secret::is_secret_key;
-use knowledge::spelling;
-use model::{Instance, MissingKey};
-use reading::jinja;
+use kraftlint_knowledge::kubernetes::{self, POD_INDEX_LABEL, POD_NAME_LABEL};
+use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::secret::is_secret_key;
+use kraftlint_knowledge::spelling;
+use kraftlint_model::{Instance, MissingKey};
+use kraftlint_reading::jinja;
 use std::cell::LazyCell;
 
 /// An undefined name is compared with this many variables, to see whether it is misspelt.
@@ -136,7 +136,7 @@ fn field(workload: &Workload<'_>, instance: &Instance, variable: &Value) -> Opti
     is_plain(&value).then(|| Text::decoded(value, path.span()))
 }
 
-/// See [`model::Pod`].
+/// See [`kraftlint_model::Pod`].
 pub(super) fn own_values(container: &Value) -> Vec<Span> {
     let differs =
         |entry: &&Value| matches!(entry.str("valueFrom.fieldRef.fieldPath"), "metadata.uid" | "status.podIP");
@@ -178,7 +178,7 @@ fn referred<'m>(group: &Group<'m>, variable: &'m Value) -> Option<Text> {
     all.find(|(key, _)| key.as_str() == from.str("key")).map(|(_, value)| value)
 }
 
-/// See [`model::Pod`].
+/// See [`kraftlint_model::Pod`].
 pub(super) fn secret_cluster_id<'m>(group: &Group<'m>, container: &'m Value) -> Option<(Span, String)> {
     let variable =
         container.items("env").iter().rfind(|variable| variable.str("name").ends_with("CLUSTER_ID"))?;

@@ -5,10 +5,10 @@ use super::substitution;
 use super::workload::{self, Workload};
 use crate::shared::prelude::*;
 use crate::shared::value::{MISSING, Value};
-use knowledge::kubernetes::decoded;
-use model::{Backing, PodVolume, VolumeClaim};
-use reading::container::MountKind;
-use reading::jinja;
+use kraftlint_knowledge::kubernetes::decoded;
+use kraftlint_model::{Backing, PodVolume, VolumeClaim};
+use kraftlint_reading::container::MountKind;
+use kraftlint_reading::jinja;
 
 /// An entry of `volumeMounts`, with its volume.
 pub(super) struct Mounted<'m> {

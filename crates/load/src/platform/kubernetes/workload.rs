@@ -4,11 +4,11 @@ use super::groups::Group;
 use super::objects::Object;
 use crate::shared::signs;
 use crate::shared::value::Value;
-use knowledge::image::{self, Facts};
-use knowledge::neighbour;
-use knowledge::script::{self, Script};
-use reading::compose::Build;
-use reading::text::Text;
+use kraftlint_knowledge::image::{self, Facts};
+use kraftlint_knowledge::neighbour;
+use kraftlint_knowledge::script::{self, Script};
+use kraftlint_reading::compose::Build;
+use kraftlint_reading::text::Text;
 
 /// A StatefulSet, a Deployment, a Job, a Pod or the like.
 pub(super) struct Workload<'m> {

@@ -2,9 +2,9 @@
 
 use crate::shared::compose_calls::{ComposeCall, path_in};
 use crate::shared::prelude::*;
-use model::Platform;
-use model::launch::StartOptions;
-use reading::compose;
+use kraftlint_model::Platform;
+use kraftlint_model::launch::StartOptions;
+use kraftlint_reading::compose;
 
 /// A project is known by its first file.
 #[derive(Default)]

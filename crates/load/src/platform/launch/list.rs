@@ -8,9 +8,9 @@ use crate::shared::resolved::inherited::Surroundings;
 use crate::shared::resolved::make::MakeExports;
 use crate::shared::resolved::variables::{Loader, Value};
 use crate::shared::routines::Routine;
-use reading::budget::{Budget, beyond};
-use reading::compose;
-use reading::source::is_makefile;
+use kraftlint_reading::budget::{Budget, beyond};
+use kraftlint_reading::compose;
+use kraftlint_reading::source::is_makefile;
 
 /// What a gap says, before the limit, if the budget ends the search.
 pub(super) const NOT_FOLLOWED: &str = "not all `docker compose` commands were analysed";

@@ -15,13 +15,13 @@ use std::sync::Arc;
 use crate::shared::prelude::*;
 use crate::shared::routines::Routine;
 use calls::{Call, Verb};
+use kraftlint_model::file_note::FileNote;
+use kraftlint_model::launch::{Disks, Launch, Start, StartOptions};
+use kraftlint_model::{DeploymentRef, Platform};
+use kraftlint_reading::budget::{Budget, beyond};
+use kraftlint_reading::compose::Basis;
+use kraftlint_reading::text::Holes as _;
 use list::NOT_FOLLOWED;
-use model::file_note::FileNote;
-use model::launch::{Disks, Launch, Start, StartOptions};
-use model::{DeploymentRef, Platform};
-use reading::budget::{Budget, beyond};
-use reading::compose::Basis;
-use reading::text::Holes as _;
 
 /// A `docker compose up` that leaves its project running.
 type Up<'r> = (&'r Routine, &'r Call);

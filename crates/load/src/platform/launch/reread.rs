@@ -5,10 +5,10 @@ use std::sync::Arc;
 use crate::platform::{compose, docker};
 use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
-use model::Platform;
-use model::launch::{Disks, StartOptions};
-use reading::compose::Start;
-use reading::text::Holes as _;
+use kraftlint_model::Platform;
+use kraftlint_model::launch::{Disks, StartOptions};
+use kraftlint_reading::compose::Start;
+use kraftlint_reading::text::Holes as _;
 
 /// The env files of a command that are not in the repository.
 pub(super) fn unread(reader: &Reader<'_>, options: &StartOptions) -> Vec<String> {

@@ -1,7 +1,7 @@
 //! Finds the Compose projects whose files a command or a line of a script names.
 
 use crate::shared::prelude::*;
-use model::{DeploymentRef, Platform};
+use kraftlint_model::{DeploymentRef, Platform};
 
 /// The Compose projects all of whose files are among `paths`.
 pub(super) fn projects_with_files(

@@ -3,8 +3,8 @@
 use super::named_files::{existing_paths, projects_with_files, words_in};
 use crate::shared::compose_calls::{ComposeCall, RoutineCalls};
 use crate::shared::prelude::*;
-use model::DeploymentRef;
-use reading::text::Holes as _;
+use kraftlint_model::DeploymentRef;
+use kraftlint_reading::text::Holes as _;
 
 /// A project that is rendered for a `docker stack deploy`.
 pub(super) struct Rendered<'r> {
@@ -55,7 +55,7 @@ fn rendered_paths(
 ) -> HashSet<String> {
     let text = reader.sources.text(routine.routine.place);
     let written = match config {
-        Some(call) if call.command.files.is_empty() => reading::compose::default_files().collect(),
+        Some(call) if call.command.files.is_empty() => kraftlint_reading::compose::default_files().collect(),
         Some(call) => call.command.files.iter().map(String::as_str).collect(),
         None => words_in(&text),
     };

@@ -5,10 +5,10 @@
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use model::launch::{IgnoredKey, IgnoredOption};
-use model::swarm::host_network;
-use model::{EndpointKind, Instance, Networking};
-use reading::compose::{MODE_WITH_NETWORKS, NAME_WITH_REPLICAS, Problem};
+use kraftlint_model::launch::{IgnoredKey, IgnoredOption};
+use kraftlint_model::swarm::host_network;
+use kraftlint_model::{EndpointKind, Instance, Networking};
+use kraftlint_reading::compose::{MODE_WITH_NETWORKS, NAME_WITH_REPLICAS, Problem};
 
 /// Returns the options that Swarm ignores, and that a node may depend on.
 pub(super) fn ignored_options(project: &Deployment) -> Vec<IgnoredOption> {

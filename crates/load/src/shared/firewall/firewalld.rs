@@ -3,8 +3,8 @@
 use super::changes::{Change, Entry, Kind, Store};
 use super::values::{Options, for_addresses, for_ports, is_numeric, is_true, lost, may_be_tcp};
 use crate::shared::prelude::*;
-use model::firewall::{Action, Loss, Rule};
-use reading::text::Holes as _;
+use kraftlint_model::firewall::{Action, Loss, Rule};
+use kraftlint_reading::text::Holes as _;
 
 /// What a zone can have, as the options of the command call it.
 const THINGS: [&str; 7] = ["port", "service", "rich-rule", "protocol", "source", "interface", "target"];

@@ -3,8 +3,8 @@
 use super::changes::{Change, Entry, Kind, OUTGOING, Step, opposites};
 use super::zones;
 use crate::shared::prelude::*;
-use model::firewall::{Action, Firewall, Loss, Manager, Rule};
-use reading::text::Holes as _;
+use kraftlint_model::firewall::{Action, Firewall, Loss, Manager, Rule};
+use kraftlint_reading::text::Holes as _;
 
 /// The firewalls that are on in the end.
 pub(crate) fn firewalls(steps: &[Step]) -> Vec<Firewall> {

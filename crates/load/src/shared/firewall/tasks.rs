@@ -3,8 +3,8 @@
 use super::changes::{self, Change, Step, steps};
 use super::{firewalld, ufw};
 use crate::shared::prelude::*;
-use model::firewall::Manager;
-use reading::jinja::Value;
+use kraftlint_model::firewall::Manager;
+use kraftlint_reading::jinja::Value;
 
 /// A command, a path or the name of a role may only concern a firewall if it has one of these.
 pub(crate) const SIGNS: [&str; 3] = ["ufw", "firewall", "iptables"];

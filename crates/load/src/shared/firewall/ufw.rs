@@ -3,8 +3,8 @@
 use super::changes::{Change, Entry, Kind, OUTGOING, Store};
 use super::values::{Options, for_addresses, for_ports, is_numeric, is_true, lost, may_be_tcp, network};
 use crate::shared::prelude::*;
-use model::firewall::{Action, Loss, Rule};
-use reading::text::Holes as _;
+use kraftlint_model::firewall::{Action, Loss, Rule};
+use kraftlint_reading::text::Holes as _;
 
 /// The parts of a rule. Those that it does not have are empty.
 #[derive(Default)]

@@ -3,8 +3,8 @@
 use std::net::{Ipv4Addr, Ipv6Addr};
 use std::ops::RangeInclusive;
 
-use model::firewall::{Action, Addresses, Loss, Rule};
-use reading::text::Holes as _;
+use kraftlint_model::firewall::{Action, Addresses, Loss, Rule};
+use kraftlint_reading::text::Holes as _;
 
 /// How the names of services and profiles start that have no port of Kafka.
 const OTHER_SERVICES: [&str; 12] = [

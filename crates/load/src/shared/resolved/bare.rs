@@ -1,7 +1,7 @@
 //! Finds the program of a command behind wrappers such as `sudo`, and its arguments behind options such as `docker --context`.
 
-use knowledge::script::{self, Command, Word};
-use reading::source::path;
+use kraftlint_knowledge::script::{self, Command, Word};
+use kraftlint_reading::source::path;
 
 /// The options that choose the machine of Docker or Podman.
 const FOR_ENGINE: [&str; 6] = ["--connection", "--context", "--host", "--url", "-H", "-c"];

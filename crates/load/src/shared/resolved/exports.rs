@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::folder::Folder;
-use knowledge::script::{self, Command, Word};
-use reading::hash::HashMap;
-use reading::source::{Span, path};
-use reading::text::Text;
+use kraftlint_knowledge::script::{self, Command, Word};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{Span, path};
+use kraftlint_reading::text::Text;
 
 /// About the memory that a variable takes for each command that gets it, and for each list that commands share.
 pub(crate) const BYTES_OF_VARIABLE: usize = 1000;

@@ -1,7 +1,7 @@
 //! The working directory of a shell.
 
-use reading::source::{Span, path};
-use reading::text::HOLE;
+use kraftlint_reading::source::{Span, path};
+use kraftlint_reading::text::HOLE;
 
 /// The folder in which a login on another host begins.
 const HOME: &str = "~";

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use super::exports::{BYTES_OF_VARIABLE, Exports};
 use super::shells::{ResolvedCommand, commands_of};
 use crate::shared::routines::Shell;
-use knowledge::script;
-use reading::budget::Budget;
-use reading::hash::{HashMap, HashSet};
-use reading::source::Span;
+use kraftlint_knowledge::script;
+use kraftlint_reading::budget::Budget;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::Span;
 
 /// The commands of a shell in the order of its text. Those in a function have the variables of all of its callers.
 pub(crate) fn commands_as_called<'s>(

@@ -8,10 +8,10 @@ use super::make::MakeExports;
 use crate::shared::routines::Routine;
 use crate::shared::yaml_fields::at;
 use crate::shared::yaml_parts::pairs;
-use reading::hash::HashMap;
-use reading::source::Span;
-use reading::text::Text;
-use reading::yaml::{NodeId, Tree};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
+use kraftlint_reading::yaml::{NodeId, Tree};
 
 /// The keys under which a pipeline, a job or a step has its variables.
 const SECTIONS: [&str; 3] = ["env", "environment", "variables"];

@@ -5,11 +5,11 @@
 use std::rc::Rc;
 
 use super::exports::{Export, Exports, Load, LoadKind, is_name};
-use knowledge::script::makefile::{self, Assignment, Line};
-use reading::hash::{HashMap, HashSet};
-use reading::source::Span;
-use reading::text::{HOLE, Slice, Text};
-use reading::words::contains_any;
+use kraftlint_knowledge::script::makefile::{self, Assignment, Line};
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{HOLE, Slice, Text};
+use kraftlint_reading::words::contains_any;
 
 /// What a makefile exports.
 pub(crate) struct MakeExports {

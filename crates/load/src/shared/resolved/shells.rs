@@ -7,9 +7,9 @@ use super::bare::BareCommand;
 use super::exports::{Environment, Exports};
 use super::folder::{Folder, is_on_host};
 use crate::shared::routines::Shell;
-use knowledge::script::{self, Command, Script};
-use reading::source::Span;
-use reading::text::{HOLE, Text};
+use kraftlint_knowledge::script::{self, Command, Script};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::{HOLE, Text};
 
 /// A command of a script, as its shell runs it.
 pub(crate) struct ResolvedCommand<'c> {

@@ -7,12 +7,12 @@ use std::rc::Rc;
 use super::exports::{Load, LoadKind};
 use super::folder::{Folder, is_on_host};
 use crate::shared::full_of_nuls::FullOfNuls;
-use knowledge::script::makefile::{self, Assignment, Line};
-use knowledge::script::{self, Command};
-use reading::by_name;
-use reading::hash::HashMap;
-use reading::source::{FileId, Files, Sources, Span, path};
-use reading::text::{HOLE, Holes as _, Text};
+use kraftlint_knowledge::script::makefile::{self, Assignment, Line};
+use kraftlint_knowledge::script::{self, Command};
+use kraftlint_reading::by_name;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{FileId, Files, Sources, Span, path};
+use kraftlint_reading::text::{HOLE, Holes as _, Text};
 
 /// A file of the repository that a [`Load`] reads. It is not made one of the sources, because most have nothing for Compose.
 pub(crate) struct SourcedFile {

@@ -8,14 +8,14 @@ use super::exports::{Export, Exports, Load, LoadKind};
 use super::sourced::{SourcedFile, SourcedFiles, SourcedVariable};
 use crate::shared::full_of_nuls::FullOfNuls;
 use crate::shared::references::is_in_name;
-use knowledge::kafka::catalog::{self, Scope};
-use reading::by_name;
-use reading::compose::Assignment;
-use reading::hash::HashSet;
-use reading::sort::Order as _;
-use reading::source::{Files, Role, Sources, Span, role_of};
-use reading::text::Text;
-use reading::words::contains_any;
+use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_reading::by_name;
+use kraftlint_reading::compose::Assignment;
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{Files, Role, Sources, Span, role_of};
+use kraftlint_reading::text::Text;
+use kraftlint_reading::words::contains_any;
 
 /// What people load to set up a tool or a login. It has no variables of the project.
 const FOR_TOOLS: [&str; 10] = [

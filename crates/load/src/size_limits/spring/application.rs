@@ -9,10 +9,10 @@ use crate::size_limits::builds::Builds;
 use crate::size_limits::clues::{Clues, names_codec};
 use crate::size_limits::files;
 use crate::size_limits::mention::KEY;
-use knowledge::neighbour::variables::names_servers;
-use knowledge::neighbour::{Program, SPRING};
-use model::ClientKind;
-use model::size_limits::LimitUse;
+use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::{Program, SPRING};
+use kraftlint_model::ClientKind;
+use kraftlint_model::size_limits::LimitUse;
 
 /// The `application*` files in one folder.
 pub(crate) struct SpringApplication {

@@ -8,8 +8,8 @@ use crate::size_limits::libraries::{MAY_BE_IGNORED, is_for_jvm};
 use crate::size_limits::mention::{KEY, Mention};
 use crate::size_limits::mentions;
 use crate::size_limits::owner::Owner;
-use knowledge::neighbour::variables::bare;
-use model::size_limits::ForeignKey;
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_model::size_limits::ForeignKey;
 
 /// What becomes of a key in the files or variables of an application.
 pub(crate) enum KeyUse {

@@ -3,8 +3,8 @@
 use crate::shared::dockerfiles;
 use crate::shared::prelude::*;
 use crate::shared::program::Entry;
-use knowledge::neighbour::variables::bare;
-use reading::compose::{Build, Start, Starts};
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_reading::compose::{Build, Start, Starts};
 
 const ACTIVE: &str = "spring.profiles.active";
 

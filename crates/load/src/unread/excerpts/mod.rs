@@ -10,9 +10,9 @@ use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use model::{Excerpt, Form};
-use reading::jinja;
-use reading::text::Encoding;
+use kraftlint_model::{Excerpt, Form};
+use kraftlint_reading::jinja;
+use kraftlint_reading::text::Encoding;
 use surroundings::Surroundings;
 
 pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Excerpt> {

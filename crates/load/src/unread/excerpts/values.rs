@@ -5,8 +5,8 @@ use std::ops::Range;
 use super::tags::{STATEMENT, VALUE};
 use crate::shared::prelude::*;
 use crate::shared::signs::Line;
-use knowledge::image::variable::without_prefix;
-use knowledge::kafka::placeholder;
+use kraftlint_knowledge::image::variable::without_prefix;
+use kraftlint_knowledge::kafka::placeholder;
 
 /// The keys that the founding checks compare.
 const KEYS: [&str; 11] = [

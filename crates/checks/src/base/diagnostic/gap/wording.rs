@@ -5,8 +5,8 @@
 use super::{GapKind, SizeLimits};
 use crate::base::english::{join_names, rough_size, size};
 use crate::base::shell_word::quoted;
-use reading::by_name;
-use reading::source::path;
+use kraftlint_reading::by_name;
+use kraftlint_reading::source::path;
 
 /// An action spells out an option for so many variables or files.
 const MOST_OPTIONS: usize = 3;

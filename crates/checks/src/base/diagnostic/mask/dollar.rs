@@ -1,6 +1,6 @@
 //! Passwords with a dollar sign.
 
-use reading::source::{Sources, Span};
+use kraftlint_reading::source::{Sources, Span};
 
 /// Is it a password such as `ab$Cd1`, of which a part is taken for a variable? `$NAME` and `/run/$NAME` are meant as one.
 pub(crate) fn has_stray_dollar(span: Span, sources: &Sources) -> bool {
@@ -8,7 +8,7 @@ pub(crate) fn has_stray_dollar(span: Span, sources: &Sources) -> bool {
     if written.contains("$(") || written.contains("{{") {
         return false;
     }
-    let is_env_file = reading::by_name::is_env_file(sources.name(span.file));
+    let is_env_file = kraftlint_reading::by_name::is_env_file(sources.name(span.file));
 
     written.match_indices('$').any(|(at, _)| {
         let (before, rest) = written.split_at(at);

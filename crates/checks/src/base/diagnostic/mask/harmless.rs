@@ -2,12 +2,12 @@
 
 use std::sync::LazyLock;
 
-use reading::hash::HashSet;
+use kraftlint_reading::hash::HashSet;
 
-use knowledge::kafka::address;
-use knowledge::kafka::catalog::{self, Scope};
-use knowledge::neighbour::variables::names_servers;
-use knowledge::secret::{LONGEST_KEY, is_secret_key};
+use kraftlint_knowledge::kafka::address;
+use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::secret::{LONGEST_KEY, is_secret_key};
 
 /// Which words may be shown in a place.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,12 +2,12 @@
 
 use std::ops::Range;
 
-use reading::sort::Order as _;
-use reading::source::File;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::File;
 
 use super::harmless::{Trust, trust};
 use super::phrases::{announces_block, inside, is_key_char};
-use knowledge::secret::{LONGEST_KEY, has_part, is_reference, is_secret_key};
+use kraftlint_knowledge::secret::{LONGEST_KEY, has_part, is_reference, is_secret_key};
 
 /// False for a text in which [`inside`] and [`leading`] find no secret.
 fn may_show_secret(text: &str) -> bool {

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::phrases::announces_block;
-use knowledge::neighbour::variables::{bare, names_servers};
+use kraftlint_knowledge::neighbour::variables::{bare, names_servers};
 
 /// Adds the values under `data` and `stringData` of each Secret in `text`.
 pub(super) fn secrets(text: &str, out: &mut Vec<Range<usize>>) {

@@ -23,14 +23,14 @@ pub(crate) use credentials::credentials;
 pub(crate) use dollar::has_stray_dollar;
 pub use harmless::is_ordinary;
 pub(crate) use harmless::is_setting;
-pub use knowledge::secret::is_secret_key;
+pub use kraftlint_knowledge::secret::is_secret_key;
 pub use lines::{merge, of_file, secrets, touching};
 pub use unknown::{is_configuration, is_harmless_alone, unknown};
 
 use harmless::Trust;
-use knowledge::secret::is_reference;
+use kraftlint_knowledge::secret::is_reference;
+use kraftlint_reading::text::Slice;
 use phrases::inside;
-use reading::text::Slice;
 
 /// Replaces a secret where the width of the text does not matter, so that even its length remains unknown.
 pub const HIDDEN: &str = "********";

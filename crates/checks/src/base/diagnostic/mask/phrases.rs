@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use knowledge::secret::{LONGEST_KEY, is_reference, is_secret_key};
+use kraftlint_knowledge::secret::{LONGEST_KEY, is_reference, is_secret_key};
 
 /// `|`, `>-`: syntax; the value is on the indented lines below.
 pub(super) fn announces_block(value: &str) -> bool {

@@ -5,8 +5,8 @@
 use std::ops::Range;
 
 use super::harmless::{Trust, is_ordinary, trust};
-use knowledge::kafka::address;
-use reading::text::HOLE;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::text::HOLE;
 
 /// How a remark begins. The last three end a prompt.
 const SIGNS: [&str; 16] =

@@ -5,8 +5,8 @@
 use std::ops::Range;
 
 use super::harmless::{Trust, is_ordinary, is_setting, is_syntax, trust};
-use knowledge::secret::{has_part, is_secret_key};
-use reading::by_name;
+use kraftlint_knowledge::secret::{has_part, is_secret_key};
+use kraftlint_reading::by_name;
 
 /// What the line before means for a line that is no assignment.
 #[derive(Clone, Copy, PartialEq, Eq)]

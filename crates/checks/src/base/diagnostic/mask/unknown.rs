@@ -11,8 +11,8 @@ use super::harmless::{
 use super::lines::merge;
 use super::remarks;
 use crate::base::diagnostic::deletion::real_name;
-use reading::source::{File, path};
-use reading::{by_name, jinja};
+use kraftlint_reading::source::{File, path};
+use kraftlint_reading::{by_name, jinja};
 
 const QUOTES: [char; 3] = ['"', '\'', '`'];
 

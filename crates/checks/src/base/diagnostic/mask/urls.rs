@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use knowledge::kafka::address;
+use kraftlint_knowledge::kafka::address;
 
 /// The query and the web path of each URL in `value`, and Oracle's `ann/tulip@db`. A webhook has its token in the path.
 pub(super) fn private_parts(value: &str) -> Vec<Range<usize>> {

@@ -6,8 +6,8 @@ use super::quorum_list::{Entry, QuorumList};
 use crate::base::diagnostic::traits::Mistake;
 use crate::base::lookups::dynamic_quorum::{SERVERS, bootstrap_servers};
 use crate::base::prelude::*;
-use knowledge::kafka::voter::{self, Server};
-use model::links::{Link, Links};
+use kraftlint_knowledge::kafka::voter::{self, Server};
+use kraftlint_model::links::{Link, Links};
 
 pub(super) fn find<'m>(peers: &Peers<'_, 'm>) -> Vec<Outlier<'m>> {
     let usual = QuorumList::bootstrap_servers(peers).entries;

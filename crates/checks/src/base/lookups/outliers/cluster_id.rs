@@ -2,7 +2,7 @@
 
 use crate::base::lookups::voter_lists::agreed_voters;
 use crate::base::prelude::*;
-use knowledge::kafka::cluster_id::{ClusterId, IdSource};
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource};
 
 /// What speaks for an id, the strongest reason first.
 #[derive(Default, PartialEq, Eq, PartialOrd, Ord)]

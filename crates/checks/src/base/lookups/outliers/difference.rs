@@ -3,7 +3,7 @@
 use super::majority::have;
 use crate::base::lookups::voter_lists::Listed;
 use crate::base::prelude::*;
-use reading::text::Same;
+use kraftlint_reading::text::Same;
 
 #[derive(Clone, Copy)]
 pub(crate) enum Difference<'m> {

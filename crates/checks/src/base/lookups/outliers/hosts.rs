@@ -8,7 +8,7 @@ use super::outlier::{
 use super::seats::Seats;
 use crate::base::diagnostic::traits::Mistake;
 use crate::base::prelude::*;
-use knowledge::spelling::is_near;
+use kraftlint_knowledge::spelling::is_near;
 
 /// DNS has no longer names.
 const LONGEST_HOST: usize = 253;

@@ -2,7 +2,7 @@
 
 use super::outlier::{ADVERTISED, LISTENERS};
 use crate::base::prelude::*;
-use knowledge::kafka::listener::PROTOCOLS;
+use kraftlint_knowledge::kafka::listener::PROTOCOLS;
 
 pub(super) const MAP: &str = "listener.security.protocol.map";
 pub(super) const CONTROLLER: &str = "controller.listener.names";

@@ -9,7 +9,7 @@ use crate::base::advice::listener_plan::own_voter_port;
 use crate::base::diagnostic::traits::Mistake;
 use crate::base::lookups::voter_lists::is_listed_as_controller;
 use crate::base::prelude::*;
-use model::InterBroker;
+use kraftlint_model::InterBroker;
 
 /// Each name is compared with each other one, and no real node has more.
 const MOST_NAMES: usize = 64;
@@ -156,14 +156,15 @@ fn renamed<'m>(own: &NameSets<'m>, key: &'static str, meant: &str, usual: &[Stri
 
     let written = *written_names(own.node, key).get(position)?;
     let is_other_protocol = match key {
-        MAP => !knowledge::spelling::is_near(written.as_str(), meant),
+        MAP => !kraftlint_knowledge::spelling::is_near(written.as_str(), meant),
         _ => changes_protocol(own.node, names.get(position)?, meant),
     };
     (!is_other_protocol).then(|| Change::new(Mistake::ListenerName, key, written, meant))
 }
 
 fn changes_protocol(node: &Node, written: &str, meant: &str) -> bool {
-    let by_name = || knowledge::kafka::listener::PROTOCOLS.into_iter().find(|protocol| *protocol == written);
+    let by_name =
+        || kraftlint_knowledge::kafka::listener::PROTOCOLS.into_iter().find(|protocol| *protocol == written);
     let Some(old) = node.protocol_of(written).or_else(by_name) else { return false };
     node.protocol_of(meant).unwrap_or("PLAINTEXT") != old
 }

@@ -3,8 +3,8 @@
 use super::outlier::{Change, Outlier, Peers};
 use crate::base::diagnostic::traits::Mistake;
 use crate::base::prelude::*;
-use model::state::address_of;
-use reading::state::State;
+use kraftlint_model::state::address_of;
+use kraftlint_reading::state::State;
 
 /// The id that all formatted directories of the node have.
 pub(crate) fn id_on_disk(node: &Node) -> Option<i32> {

@@ -8,7 +8,7 @@ use crate::base::diagnostic::traits::Mistake;
 use crate::base::lookups::dynamic_quorum::VOTERS;
 use crate::base::lookups::voter_lists::{Listed, agreed_voters, is_on_loopback};
 use crate::base::prelude::*;
-use knowledge::spelling::is_near;
+use kraftlint_knowledge::spelling::is_near;
 
 struct Comparison<'a, 'm> {
     peers: &'a Peers<'a, 'm>,

@@ -1,7 +1,7 @@
 //! The names that Services in Kubernetes may have.
 
 use crate::base::prelude::*;
-use model::Deployed;
+use kraftlint_model::Deployed;
 
 /// May a pod find something under this name?
 pub(crate) fn may_exist(cx: &Context<'_>, from: ProcessRef, name: &str) -> bool {

@@ -5,9 +5,9 @@ use crate::base::prelude::*;
 use crate::base::wording::command::argument;
 use crate::base::wording::form::Form;
 use crate::base::wording::kafka_steps::has_format_step;
-use knowledge::script::{self, ClusterId, Format, harm};
-use model::ScriptFile;
-use reading::source::is_makefile;
+use kraftlint_knowledge::script::{self, ClusterId, Format, harm};
+use kraftlint_model::ScriptFile;
+use kraftlint_reading::source::is_makefile;
 
 /// How the storage of an added node gets formatted.
 #[derive(PartialEq, Eq)]

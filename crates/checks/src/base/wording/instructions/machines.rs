@@ -13,9 +13,9 @@ use crate::base::wording::kafka_steps::{IF_USED_BEFORE, KafkaSteps};
 use crate::base::wording::stack::{STOP_SERVICE, deploy_stack, place_of};
 use crate::base::wording::start_variables::NodeStarts;
 use crate::base::wording::target::{AS_STARTED, ComposeCall, option_words};
-use model::BuildSource;
-use model::change::NodeChange;
-use reading::compose::Basis;
+use kraftlint_model::BuildSource;
+use kraftlint_model::change::NodeChange;
+use kraftlint_reading::compose::Basis;
 
 impl Instructions<'_> {
     /// The nodes of a step share a line if they share a command.

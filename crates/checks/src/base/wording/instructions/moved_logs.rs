@@ -15,8 +15,8 @@ use crate::base::wording::command::argument;
 use crate::base::wording::on_disk::{Container, MOST_COMMANDS, path_as_word};
 use crate::base::wording::start_variables::NodeStarts;
 use crate::base::wording::target::{ComposeCall, option_words};
-use model::EndpointKind;
-use model::storage::disks::DataDir;
+use kraftlint_model::EndpointKind;
+use kraftlint_model::storage::disks::DataDir;
 
 const LOG: &str = "__cluster_metadata-0";
 const AS_ROOT: &str = " on the host, as root";

@@ -6,7 +6,7 @@ use crate::base::platform::applying::Because;
 use crate::base::prelude::*;
 use crate::base::wording::command::object_name;
 use crate::base::wording::manuals::{CONFLUENT_QUORUM, CONFLUENT_RESTART};
-use model::{Member, Operator};
+use kraftlint_model::{Member, Operator};
 
 impl Instructions<'_> {
     pub(super) fn for_operator(

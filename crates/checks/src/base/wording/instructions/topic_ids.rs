@@ -10,7 +10,7 @@ use crate::base::prelude::*;
 use crate::base::wording::command::explained;
 use crate::base::wording::kafka_steps::{KafkaSteps, tool_sentence, tools_among};
 use crate::base::wording::on_disk::MOST_COMMANDS;
-use model::storage::disks::{DataDir, Disk};
+use kraftlint_model::storage::disks::{DataDir, Disk};
 
 /// The metadata log has the same topic id in every quorum. BusyBox's grep has no `--exclude-dir`.
 const IN_PARTITIONS: &str = "find -H DIR -name partition.metadata ! -path '*/__cluster_metadata-0/*' ! -path '*-stray/*' \

@@ -5,8 +5,8 @@ use crate::base::advice::moved_dirs::move_dirs;
 use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
 use crate::base::wording::form::Form;
-use knowledge::image::DataKind;
-use model::storage::mounts::is_at_or_below;
+use kraftlint_knowledge::image::DataKind;
+use kraftlint_model::storage::mounts::is_at_or_below;
 
 pub(super) const USUAL_FOLDER: &str = "/var/lib/kafka";
 

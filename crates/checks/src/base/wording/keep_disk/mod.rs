@@ -10,8 +10,8 @@ use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
 use container::in_container;
 use data::{Data, USUAL_FOLDER};
+use kraftlint_reading::container::MountKind;
 use pod::{in_bitnamis_values, in_pod};
-use reading::container::MountKind;
 
 /// How findings speak of data that does not last.
 pub(crate) struct Terms {

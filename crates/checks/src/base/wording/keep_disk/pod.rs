@@ -3,7 +3,7 @@
 use super::data::Data;
 use crate::base::prelude::*;
 use crate::base::wording::form::Form;
-use model::{Backing, Pod, PodVolume};
+use kraftlint_model::{Backing, Pod, PodVolume};
 
 const CLAIM_SPEC: &str = "spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}";
 

@@ -9,8 +9,8 @@ use crate::base::wording::form::Form;
 use crate::base::wording::start_variables::{NodeStarts, StartVariables};
 use crate::base::wording::target::{compose_options, namespace};
 use crate::base::wording::tools::is_made_up;
-use model::{Operator, Phase};
-use reading::source::Sources;
+use kraftlint_model::{Operator, Phase};
+use kraftlint_reading::source::Sources;
 
 /// The broker whose tools are used.
 pub(super) struct Entrance<'m> {

@@ -4,7 +4,7 @@
 
 use crate::base::lookups::outliers::majority::Majority;
 use crate::base::prelude::*;
-use knowledge::kafka::jaas;
+use kraftlint_knowledge::kafka::jaas;
 
 const UNREACHABLE: &str = "Clients that reach the other brokers cannot reach this one, so they cannot use the partitions that it \
      leads.";

@@ -1,7 +1,7 @@
 //! Finds the line whose change has cost a user its access. That may be in `.env`, far from the listener.
 
 use crate::base::prelude::*;
-use model::Module;
+use kraftlint_model::Module;
 
 /// A listener of a broker with its PLAIN login module, in one revision.
 pub(super) struct Users<'m> {

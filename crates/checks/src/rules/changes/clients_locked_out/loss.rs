@@ -4,7 +4,7 @@ use super::changed_line::{self, Users};
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::rollout::peer::mechanisms;
-use model::{Answer, Login, Misfit, Through, is_local};
+use kraftlint_model::{Answer, Login, Misfit, Through, is_local};
 
 pub(super) enum Loss<'m> {
     Listener,

@@ -9,9 +9,9 @@ use super::together::{Found, once_per_value};
 use crate::base::changes::view::Pair;
 use crate::base::platform::rolling::is_meant_to_last;
 use crate::base::prelude::*;
-use knowledge::kafka::listener::PROTOCOLS;
+use kraftlint_knowledge::kafka::listener::PROTOCOLS;
+use kraftlint_model::connections;
 use loss::Loss;
-use model::connections;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let mut brokers = Vec::from_iter(cx.pairs());

@@ -3,9 +3,9 @@
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::undo::EVEN_AS_UNDO;
-use knowledge::image::dockerfile;
-use model::storage::disks::DataDir;
-use model::storage::keeper::Keeper;
+use kraftlint_knowledge::image::dockerfile;
+use kraftlint_model::storage::disks::DataDir;
+use kraftlint_model::storage::keeper::Keeper;
 
 pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let Pair { old, new } = pair;

@@ -14,9 +14,9 @@ use super::undo::{EVEN_AS_UNDO, accept_if_data_is_in, accept_if_own_disk, accept
 use crate::base::changes::view::{ChangedDirs, Pair};
 use crate::base::prelude::*;
 use crate::base::wording::{old_disks, old_place};
-use model::project_name::NameSource;
-use model::storage::disks::{DataDir, Disk};
-use model::storage::mounts::is_at_or_below;
+use kraftlint_model::project_name::NameSource;
+use kraftlint_model::storage::disks::{DataDir, Disk};
+use kraftlint_model::storage::mounts::is_at_or_below;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     // A directory with wrong ids must not be kept or copied.

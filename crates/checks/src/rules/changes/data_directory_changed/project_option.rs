@@ -7,8 +7,8 @@ use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::advice::TO_MOVE;
 use crate::rules::changes::undo::accept_if_new_place_has;
-use model::deploy::{Project, Start};
-use model::storage::disks::Disk;
+use kraftlint_model::deploy::{Project, Start};
+use kraftlint_model::storage::disks::Disk;
 
 /// The name of a project, and the unknown variables in it.
 #[derive(PartialEq, Eq, Hash)]

@@ -4,8 +4,8 @@ use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::advice::TO_MOVE;
 use crate::rules::changes::undo::accept_if_new_place_has;
-use model::storage::disks::{DataDir, Disk};
-use model::storage::partly_known::normalise;
+use kraftlint_model::storage::disks::{DataDir, Disk};
+use kraftlint_model::storage::partly_known::normalise;
 
 pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let Pair { old, new } = pair;

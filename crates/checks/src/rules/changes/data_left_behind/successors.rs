@@ -2,10 +2,10 @@
 
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
-use model::stage::{Stage, StageKind};
-use reading::by_name;
-use reading::compose::{Basis, Start};
-use reading::source::Sources;
+use kraftlint_model::stage::{Stage, StageKind};
+use kraftlint_reading::by_name;
+use kraftlint_reading::compose::{Basis, Start};
+use kraftlint_reading::source::Sources;
 
 /// What the later revision has in place of such nodes.
 pub(super) struct Successors<'c, 'm> {

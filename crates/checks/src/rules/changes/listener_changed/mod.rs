@@ -12,7 +12,7 @@ use crate::base::lookups::dynamic_quorum::SERVERS;
 use crate::base::platform::rolling::is_meant_to_last;
 use crate::base::prelude::*;
 use handshake::Handshake;
-use model::OwnLogin;
+use kraftlint_model::OwnLogin;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let lasting: Vec<Pair<'_>> =

@@ -12,8 +12,8 @@ use crate::base::platform::one_node::is_new_in_each_run;
 use crate::base::prelude::*;
 use crate::base::wording::command::{argument, settings_argument};
 use crate::rules::changes::advice::tools_after;
-use knowledge::kafka::data_keys::{Stake, stake};
-use model::Topic;
+use kraftlint_knowledge::kafka::data_keys::{Stake, stake};
+use kraftlint_model::Topic;
 
 const CONFIG: &str = "--config";
 const PARTITIONS: &str = "--partitions";

@@ -9,7 +9,7 @@ use crate::base::wording::command::argument;
 use crate::rules::changes::advice::tools_after;
 use crate::rules::changes::together::once;
 use crate::rules::state::values::{canonical, in_files, setting};
-use knowledge::script::DynamicSetting;
+use kraftlint_knowledge::script::DynamicSetting;
 
 pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let Some(first) = cx.earlier().next() else { return };

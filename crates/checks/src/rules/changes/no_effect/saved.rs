@@ -8,8 +8,8 @@ use crate::rules::changes::advice::tools_after;
 use crate::rules::changes::together::{Found, once_per_value};
 use crate::rules::state::drift::dynamic_values::{describe, let_files_win};
 use crate::rules::state::values::{canonical, in_files, setting};
-use knowledge::kafka::data_keys::{Stake, stake};
-use reading::state::{State, Value};
+use kraftlint_knowledge::kafka::data_keys::{Stake, stake};
+use kraftlint_reading::state::{State, Value};
 
 pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let Some(state) = cx.state() else { return };

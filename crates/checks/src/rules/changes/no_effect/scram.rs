@@ -7,7 +7,7 @@ use crate::base::platform::bitnami_logins::{self, Logins, OF_BROKERS, OF_CLIENTS
 use crate::base::prelude::*;
 use crate::rules::changes::advice::{tools_after, tools_before};
 use crate::rules::changes::together::once;
-use knowledge::script::{Format, ScramUser, formatted_users};
+use kraftlint_knowledge::script::{Format, ScramUser, formatted_users};
 
 const SIDES: [Side; 2] = [Side::Brokers, Side::Controllers];
 const OF_BITNAMI: [&Logins; 3] = [&OF_BROKERS, &OF_CLIENTS, &OF_CONTROLLERS];

@@ -1,9 +1,9 @@
 //! The commands that create, alter and delete topics in one revision.
 
 use crate::base::prelude::*;
-use model::Topic;
-use model::commands::Origin;
-use reading::source::Sources;
+use kraftlint_model::Topic;
+use kraftlint_model::commands::Origin;
+use kraftlint_reading::source::Sources;
 
 /// A command that creates a topic, or gives it settings.
 pub(super) struct Creation<'m> {

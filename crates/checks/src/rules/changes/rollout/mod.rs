@@ -13,7 +13,7 @@ pub(super) mod peer;
 pub(super) mod refusals;
 mod steps;
 
-use model::{Model, Node};
+use kraftlint_model::{Model, Node};
 
 /// What does not work during a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

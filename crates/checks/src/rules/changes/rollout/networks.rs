@@ -1,7 +1,7 @@
 //! Whether two containers of different revisions share a network. Docker only resolves names inside one.
 
 use crate::base::prelude::*;
-use model::Networking;
+use kraftlint_model::Networking;
 
 /// The networks of one container.
 pub(super) struct Networks<'m> {

@@ -10,7 +10,7 @@ use crate::base::lookups::dynamic_quorum::bootstrap_servers;
 use crate::base::platform::operators::operator_keeps_claims;
 use crate::base::platform::rolling::is_erased_by_restart;
 use crate::base::prelude::*;
-use model::storage::disks::DataDir;
+use kraftlint_model::storage::disks::DataDir;
 
 impl<'m> Transition<'m> {
     /// The order in which the nodes get the files of `after`.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::base::changes::transition::Transition;
 use crate::base::prelude::*;
 use crate::rules::changes::values::Number;
-use reading::state::{Partition, State};
+use kraftlint_reading::state::{Partition, State};
 
 const MINIMUM: &str = "min.insync.replicas";
 

@@ -6,8 +6,8 @@ use crate::base::lookups::dynamic_quorum::SERVERS;
 use crate::base::prelude::*;
 use crate::rules::security::node_not_authorized::{guard, user_of};
 use crate::rules::security::node_without_certificate::has_no_key;
-use knowledge::kafka::voter;
-use model::{Answer, Login, Misfit, OwnLogin};
+use kraftlint_knowledge::kafka::voter;
+use kraftlint_model::{Answer, Login, Misfit, OwnLogin};
 
 /// A node as it calls the controllers, or the other brokers.
 pub(crate) struct Peer<'m> {

@@ -5,9 +5,9 @@ pub(crate) mod waits_for_nobody;
 
 use crate::base::platform::kubernetes::service_names::other_namespace;
 use crate::base::prelude::*;
-use knowledge::neighbour::variables::names_servers;
-use model::Networking;
-use model::connections::{Answer, Onward, Place, Route};
+use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_model::Networking;
+use kraftlint_model::connections::{Answer, Onward, Place, Route};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for connection in cx.connections() {

@@ -1,9 +1,9 @@
 //! KL804 in programs beside the brokers: a bootstrap server without a port, or a list where only one address is allowed.
 
 use crate::base::prelude::*;
-use knowledge::kafka::placeholder;
-use knowledge::neighbour::library::Library;
-use knowledge::neighbour::{Scheme, variables};
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_knowledge::neighbour::library::Library;
+use kraftlint_knowledge::neighbour::{Scheme, variables};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let refuses = |n: &&Neighbour| n.program.scheme == Scheme::Invalid && !n.program.adds_port;

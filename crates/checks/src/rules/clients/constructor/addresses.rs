@@ -2,7 +2,7 @@
 
 use super::{ALL, Answer, At, Check, Fault, fault_if};
 use crate::base::prelude::*;
-use knowledge::kafka::address::HostPort;
+use kraftlint_knowledge::kafka::address::HostPort;
 
 pub(super) const CHECKS: &[Check] = &[
     Check {

@@ -19,10 +19,10 @@ use std::cell::Cell;
 use crate::base::finding::refusal::refusal_of_client;
 use crate::base::lookups::config_providers::has_providers;
 use crate::base::prelude::*;
-use knowledge::kafka::accepted_values::{Verdict, accepts};
-use knowledge::kafka::class;
-use knowledge::kafka::java::trim;
-use knowledge::kafka::version::{Parts, Release};
+use kraftlint_knowledge::kafka::accepted_values::{Verdict, accepts};
+use kraftlint_knowledge::kafka::class;
+use kraftlint_knowledge::kafka::java::trim;
+use kraftlint_knowledge::kafka::version::{Parts, Release};
 
 /// A value that decides the answer is unknown.
 struct Unknown;
@@ -172,7 +172,7 @@ impl<'c> At<'c> {
     fn elements(&self, key: &str) -> Known<Vec<Slice<'c>>> {
         let Some(setting) = self.setting(key) else { return Ok(Vec::new()) };
         self.read(setting.value.as_str())?;
-        Ok(knowledge::kafka::list::elements(setting.value.slice()).collect())
+        Ok(kraftlint_knowledge::kafka::list::elements(setting.value.slice()).collect())
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::{ALL, Answer, At, Check, Fault, Known, Unknown, sasl, ssl};
 use crate::base::prelude::*;
-use knowledge::kafka::class::{self, Found};
+use kraftlint_knowledge::kafka::class::{self, Found};
 
 const HELP: &str = "Use the full name of a class of the right kind: value.serializer, for example, needs a Serializer, not a \
      Deserializer. A custom class must also be on the client's class path.";

@@ -2,7 +2,7 @@
 
 use super::{Answer, At, Check, Fault, Known, Unknown, fault_if};
 use crate::base::prelude::*;
-use knowledge::kafka::version::Parts;
+use kraftlint_knowledge::kafka::version::Parts;
 
 const PRODUCER: &[Scope] = &[Scope::Producer];
 const CONSUMER: &[Scope] = &[Scope::Consumer];

@@ -2,8 +2,8 @@
 
 use super::{ALL, Answer, At, Check, Fault, Known, Unknown, fault_if, unsecured};
 use crate::base::prelude::*;
-use knowledge::kafka::class::{self, Found};
-use knowledge::kafka::jaas::{self, Entry};
+use kraftlint_knowledge::kafka::class::{self, Found};
+use kraftlint_knowledge::kafka::jaas::{self, Entry};
 
 pub(super) const CHECKS: &[Check] = &[
     Check {

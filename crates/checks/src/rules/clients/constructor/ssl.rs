@@ -2,8 +2,8 @@
 
 use super::{ALL, Answer, At, Check, Known, Unknown, fault_if, trim};
 use crate::base::diagnostic::Code;
-use knowledge::kafka::class::Found;
-use knowledge::kafka::pem::{self, Pem};
+use kraftlint_knowledge::kafka::class::Found;
+use kraftlint_knowledge::kafka::pem::{self, Pem};
 
 const HELP: &str = "Kafka loads the stores when the client is created. A store in a file needs a location and a password. \
      Inline certificates and keys need the type PEM, and no store location or store password.";

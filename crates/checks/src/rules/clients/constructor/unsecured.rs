@@ -4,9 +4,9 @@
 //! Whether a server accepts the token is not checked.
 
 use super::{At, Known, Unknown, trim};
-use knowledge::kafka::accepted_values::is_finite;
-use knowledge::kafka::jaas::Entry;
-use reading::hash::HashMap;
+use kraftlint_knowledge::kafka::accepted_values::is_finite;
+use kraftlint_knowledge::kafka::jaas::Entry;
+use kraftlint_reading::hash::HashMap;
 
 const STRING: &str = "unsecuredLoginStringClaim_";
 const NUMBER: &str = "unsecuredLoginNumberClaim_";

@@ -6,10 +6,10 @@ pub(crate) mod store_passwords;
 pub(crate) mod store_with_scheme;
 
 use crate::base::prelude::*;
-use knowledge::kafka::trust_store;
-use knowledge::neighbour::Parser;
-use knowledge::neighbour::login::Login;
-use model::Tool;
+use kraftlint_knowledge::kafka::trust_store;
+use kraftlint_knowledge::neighbour::Parser;
+use kraftlint_knowledge::neighbour::login::Login;
+use kraftlint_model::Tool;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();

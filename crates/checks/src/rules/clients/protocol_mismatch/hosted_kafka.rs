@@ -3,8 +3,8 @@
 //! Sources: see the rule's page.
 
 use crate::base::prelude::*;
-use knowledge::kafka::hosted::{self, Service};
-use knowledge::neighbour::login::{Credentials, Used};
+use kraftlint_knowledge::kafka::hosted::{self, Service};
+use kraftlint_knowledge::neighbour::login::{Credentials, Used};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // A list of servers leads to the same service several times.

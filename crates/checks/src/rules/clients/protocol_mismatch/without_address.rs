@@ -1,8 +1,8 @@
 //! The login in a client's file that has no address. It is only wrong if each listener that it may be for refuses it.
 
 use crate::base::prelude::*;
-use knowledge::kafka::placeholder;
-use model::connections::{Answer, Place, Route};
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_model::connections::{Answer, Place, Route};
 
 /// One finding for each such file, if `refused` has one for all of its possible connections.
 pub(super) fn check(

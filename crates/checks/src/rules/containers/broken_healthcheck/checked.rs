@@ -6,8 +6,8 @@ use crate::base::finding::advice::{NewProbe, OldTest, ProbeChange};
 use crate::base::lookups::health_target::asked;
 use crate::base::prelude::*;
 use crate::base::wording::probe::terms;
-use knowledge::image::contents::Contents;
-use model::health::{HealthCheck, Test};
+use kraftlint_knowledge::image::contents::Contents;
+use kraftlint_model::health::{HealthCheck, Test};
 
 pub(super) struct Checked<'m> {
     pub(super) node: &'m Node,

@@ -8,8 +8,8 @@ use std::fmt::Display;
 use super::checked::Checked;
 use crate::base::prelude::*;
 use crate::base::wording::probe::terms;
-use knowledge::image::contents::Contents;
-use model::health::{HealthCheck, Test};
+use kraftlint_knowledge::image::contents::Contents;
+use kraftlint_model::health::{HealthCheck, Test};
 
 /// `title` names the check.
 pub(super) fn fault(title: &dyn Display, check: &HealthCheck<'_>) -> Option<Finding> {
@@ -37,7 +37,7 @@ pub(super) fn always_succeeds(test: Test<'_>) -> bool {
     let [form, first, _, ..] = test.words.as_slice() else { return false };
 
     let first = first.as_str();
-    let is_shell = knowledge::script::is_shell(path::file_name(first));
+    let is_shell = kraftlint_knowledge::script::is_shell(path::file_name(first));
     form.as_str() == "CMD-SHELL" && (is_shell || (first.contains('=') && !first.trim().contains(' ')))
 }
 

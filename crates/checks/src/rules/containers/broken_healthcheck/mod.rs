@@ -14,8 +14,8 @@ mod trust;
 
 use crate::base::prelude::*;
 use checked::Checked;
-use knowledge::image::scripts::replaces_scripts;
-use model::health::{CheckKind, Test};
+use kraftlint_knowledge::image::scripts::replaces_scripts;
+use kraftlint_model::health::{CheckKind, Test};
 use trust::Trust;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {

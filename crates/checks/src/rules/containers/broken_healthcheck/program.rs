@@ -4,8 +4,8 @@
 use super::form;
 use crate::base::lookups::health_target::{deciding, tool};
 use crate::base::prelude::*;
-use knowledge::image;
-use knowledge::image::contents::{self, Probe};
+use kraftlint_knowledge::image;
+use kraftlint_knowledge::image::contents::{self, Probe};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, process) in cx.processes().filter(|(_, s)| !cx.deployment.fragment && !s.workload().is_template)

@@ -5,7 +5,7 @@ use crate::base::finding::advice::ProbeChange;
 use crate::base::lookups::health_target::tool;
 use crate::base::prelude::*;
 use crate::base::wording::probe::terms;
-use reading::duration;
+use kraftlint_reading::duration;
 
 /// A timeout in which the JVM of a Kafka tool hardly starts.
 pub(super) fn too_short(

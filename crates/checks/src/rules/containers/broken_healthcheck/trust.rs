@@ -4,10 +4,10 @@ use super::checked::Checked;
 use crate::base::lookups::health_command::is_one_command;
 use crate::base::lookups::health_target::{deciding, only, tool};
 use crate::base::prelude::*;
-use knowledge::image::contents::Contents;
-use knowledge::image::scripts::replaces_scripts;
-use model::Pod;
-use model::health::Test;
+use kraftlint_knowledge::image::contents::Contents;
+use kraftlint_knowledge::image::scripts::replaces_scripts;
+use kraftlint_model::Pod;
+use kraftlint_model::health::Test;
 
 #[derive(Default)]
 pub(super) struct Trust<'m> {

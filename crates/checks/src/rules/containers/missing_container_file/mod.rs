@@ -8,9 +8,9 @@ pub(crate) mod script;
 
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
-use knowledge::script::may_be_same;
-use knowledge::{certificate, spelling};
-use model::storage::mounts::is_at_or_below;
+use kraftlint_knowledge::script::may_be_same;
+use kraftlint_knowledge::{certificate, spelling};
+use kraftlint_model::storage::mounts::is_at_or_below;
 
 /// Folders in which the images have files of their own, or in which something may appear later.
 const FILLED: [&str; 9] = [
@@ -321,7 +321,7 @@ fn by_settings(node: &Node) -> Vec<Needed<'_>> {
 }
 
 fn is_missing(process: &Process, file: &str) -> bool {
-    let is_certain = file.starts_with('/') && !file.contains(['$', '"', '\'', reading::text::HOLE]);
+    let is_certain = file.starts_with('/') && !file.contains(['$', '"', '\'', kraftlint_reading::text::HOLE]);
     let file = &path::normalise(file);
     is_certain
         && !FILLED.iter().any(|folder| is_at_or_below(file, folder))

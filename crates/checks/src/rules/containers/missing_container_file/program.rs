@@ -2,9 +2,9 @@
 
 use super::{Needed, by_options, lacking, shows_all_files};
 use crate::base::prelude::*;
-use knowledge::neighbour::fits;
-use knowledge::neighbour::login::Login;
-use model::Tool;
+use kraftlint_knowledge::neighbour::fits;
+use kraftlint_knowledge::neighbour::login::Login;
+use kraftlint_model::Tool;
 
 /// Folders in which images have public certificates.
 const PUBLIC: [&str; 3] = ["/etc/ssl", "/etc/pki", "/usr"];

@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 
 use crate::base::prelude::*;
-use knowledge::spelling::is_near;
+use kraftlint_knowledge::spelling::is_near;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let by_folder = LazyCell::new(|| {

@@ -7,7 +7,7 @@
 pub(crate) mod program;
 
 use crate::base::prelude::*;
-use knowledge::image::bitnami_scripts::edits_mounted_file;
+use kraftlint_knowledge::image::bitnami_scripts::edits_mounted_file;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(if cx.node.image.family() == Family::Bitnami { overwritten(cx) } else { unread(cx) });

@@ -1,8 +1,8 @@
 //! KL620 for the programs beside the brokers: a configuration file at a path where the image does not look for one.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::AKHQ;
-use knowledge::version_number;
+use kraftlint_knowledge::neighbour::AKHQ;
+use kraftlint_knowledge::version_number;
 
 /// Their images start with a file in another format, with none, or with any file in a folder.
 const OTHERS: [&str; 3] = ["Fluent Bit", "kafka-ui", "Logstash"];

@@ -4,7 +4,7 @@
 //! tried with 3.9.2 and 4.3.1.
 
 use crate::base::prelude::*;
-use knowledge::script::ServerStart;
+use kraftlint_knowledge::script::ServerStart;
 
 pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {

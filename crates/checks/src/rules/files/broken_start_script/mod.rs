@@ -7,8 +7,8 @@ pub(crate) mod not_executable;
 pub(crate) mod shell_signs;
 
 use crate::base::prelude::*;
-use knowledge::script::{is_in_background, starts_server};
-use model::ScriptFile;
+use kraftlint_knowledge::script::{is_in_background, starts_server};
+use kraftlint_model::ScriptFile;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {

@@ -4,10 +4,10 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::command::path_argument;
-use knowledge::image;
-use knowledge::image::dockerfile::Built;
-use knowledge::script::{Launch, fits};
-use model::started::Called;
+use kraftlint_knowledge::image;
+use kraftlint_knowledge::image::dockerfile::Built;
+use kraftlint_knowledge::script::{Launch, fits};
+use kraftlint_model::started::Called;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     if cx.model.scripts.iter().all(|script| script.is_executable) {

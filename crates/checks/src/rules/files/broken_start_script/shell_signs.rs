@@ -3,7 +3,7 @@
 //! Source: the Bash manual, "Redirections"; systemd.service(5), "Command lines".
 
 use crate::base::prelude::*;
-use knowledge::script::Edit;
+use kraftlint_knowledge::script::Edit;
 
 pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {

@@ -3,7 +3,7 @@
 use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
 use crate::base::lookups::size_limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES};
 use crate::base::prelude::*;
-use model::{Excerpt, InterBroker};
+use kraftlint_model::{Excerpt, InterBroker};
 
 pub(super) fn check(excerpt: &Excerpt) -> impl Iterator<Item = Finding> {
     let node = &excerpt.node;

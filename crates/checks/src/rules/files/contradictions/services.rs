@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::advice::existing_data::{KEEP_VOTERS, OTHER_CLUSTER_ID};
 use crate::base::lookups::size_limits::MESSAGE_MAX_BYTES;
 use crate::base::prelude::*;
-use model::Excerpt;
+use kraftlint_model::Excerpt;
 
 pub(super) fn check(excerpts: &[Excerpt]) -> Vec<Finding> {
     let services = Vec::from_iter(excerpts.iter().filter(|one| one.is_service).map(|one| &one.node));

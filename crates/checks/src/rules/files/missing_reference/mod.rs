@@ -7,9 +7,9 @@ use std::cell::LazyCell;
 use crate::base::lookups::jaas_file::needed_jaas_file;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use model::{Absent, Table};
-use reading::compose::Problem;
-use reading::container::MountKind;
+use kraftlint_model::{Absent, Table};
+use kraftlint_reading::compose::Problem;
+use kraftlint_reading::container::MountKind;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut nodes: Table<DeploymentRef, Vec<&Node>> =
@@ -173,7 +173,8 @@ fn mounts<'m>(
         let target = mount.target.as_str();
         // The command looks whether the file is there.
         let looks = |command: &Command| {
-            knowledge::script::is_test_command(command) && command.texts().skip(1).take(2).eq(["-f", target])
+            kraftlint_knowledge::script::is_test_command(command)
+                && command.texts().skip(1).take(2).eq(["-f", target])
         };
         if process.actions().commands.iter().any(looks) {
             continue;

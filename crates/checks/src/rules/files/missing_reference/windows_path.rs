@@ -1,7 +1,7 @@
 //! KL009: a path with backslashes, which Compose only finds on Windows.
 
 use crate::base::prelude::*;
-use reading::compose::{Problem, WindowsPath};
+use kraftlint_reading::compose::{Problem, WindowsPath};
 
 const WHY: &str = "On Linux and macOS, a backslash is part of the name";
 

@@ -9,10 +9,10 @@ mod values;
 
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use knowledge::secret::is_secret_key;
-use reading::compose::Problem;
-use reading::gap::{Gap, GapCause};
-use reading::source::ReadError;
+use kraftlint_knowledge::secret::is_secret_key;
+use kraftlint_reading::compose::Problem;
+use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_reading::source::ReadError;
 
 const NO_IMAGE: &str = "`image` is missing, and the defaults depend on the image";
 

@@ -5,7 +5,7 @@
 use super::{given, values};
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::{comparable, configured, effective};
-use knowledge::kafka::cluster_id::ClusterId;
+use kraftlint_knowledge::kafka::cluster_id::ClusterId;
 
 pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
     if cx.members().all(|node| node.metas.is_empty()) {

@@ -4,8 +4,8 @@ use super::given::Given;
 use crate::base::advice::existing_data::OTHER_CLUSTER_ID;
 use crate::base::prelude::*;
 use crate::rules::identity::generated_ids::HELP;
-use knowledge::kafka::cluster_id::{IdSource, IdValue};
-use knowledge::script::Format;
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
+use kraftlint_knowledge::script::Format;
 
 pub(super) fn beside_other(cx: &Context<'_>, ids: &[Given<'_>]) -> Option<Finding> {
     let of_nodes = || ids.iter().filter_map(|given| Some((given.node?, given)));

@@ -6,9 +6,9 @@ use crate::base::lookups::one_start::is_one_start;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use crate::rules::identity::cluster_ids::{as_stored, comparable};
-use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use model::unknown_variable::UnknownVariable;
-use reading::jinja::StandIn;
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_model::unknown_variable::UnknownVariable;
+use kraftlint_reading::jinja::StandIn;
 
 /// The id of one node, or of one format command.
 pub(super) struct Given<'m> {

@@ -8,8 +8,8 @@ use super::likeness::where_ids_differ;
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::{as_stored, effective, source};
 use crate::rules::identity::missing_cluster_id::variable;
-use knowledge::kafka::cluster_id::{IdValue, OTHER_VARIABLES};
-use knowledge::kafka::placeholder;
+use kraftlint_knowledge::kafka::cluster_id::{IdValue, OTHER_VARIABLES};
+use kraftlint_knowledge::kafka::placeholder;
 
 const WHY: &str =
     "If the nodes are formatted with these different ids, they reject each other (INCONSISTENT_CLUSTER_ID).";

@@ -6,7 +6,7 @@ use crate::base::context::state::OneState;
 use crate::base::prelude::*;
 use crate::base::wording::generated::{Part, input_of};
 use crate::rules::identity::cluster_ids::{comparable, effective};
-use knowledge::kafka::cluster_id::{ClusterId, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdValue};
 
 pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     let Some(saved) = &cx.state.cluster_id else { return };

@@ -9,7 +9,7 @@ use crate::base::lookups::founders;
 use crate::base::lookups::outliers::cluster_id::{Support, quorum_size};
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::source;
-use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 
 const TIE: &str = "The files do not show which of the ids is the right one, so choose one and use \
      it on every node.";

@@ -8,9 +8,9 @@ use super::node_settings::is_blank;
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
 use crate::base::wording::bitnami::instead_of_variables;
-use knowledge::image::{of_family, style, variable};
-use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
-use model::Entry;
+use kraftlint_knowledge::image::{of_family, style, variable};
+use kraftlint_knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
+use kraftlint_model::Entry;
 use own_start::OwnStart;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {

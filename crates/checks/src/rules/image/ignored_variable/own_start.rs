@@ -1,8 +1,8 @@
 //! A container that starts Kafka itself, with nothing before it that could write variables into a file.
 
 use crate::base::prelude::*;
-use knowledge::image::variable;
-use knowledge::script::written_by;
+use kraftlint_knowledge::image::variable;
+use kraftlint_knowledge::script::written_by;
 
 pub(super) struct OwnStart<'m> {
     /// `kafka-server-start`

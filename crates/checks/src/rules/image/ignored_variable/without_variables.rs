@@ -3,7 +3,7 @@
 //! Sources: canonical/kafka-rock `rockcraft.yaml` (3.9); strimzi/strimzi-kafka-operator `docker-images/kafka-based/kafka/Dockerfile`.
 
 use crate::base::prelude::*;
-use knowledge::image::variable;
+use kraftlint_knowledge::image::variable;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let plain = |s: &&Process| {

@@ -3,7 +3,7 @@
 //! Source: `Worker.initConfigTransformer`, and `ConfigTransformer`, which leaves such a reference as it is.
 
 use crate::base::prelude::*;
-use knowledge::kafka::provider;
+use kraftlint_knowledge::kafka::provider;
 
 const PROVIDERS: &str = "config.providers";
 

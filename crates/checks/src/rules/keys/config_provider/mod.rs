@@ -9,7 +9,7 @@ pub(crate) mod connector;
 use super::finding::shown;
 use super::owner::Owner;
 use crate::base::prelude::*;
-use knowledge::kafka::provider;
+use kraftlint_knowledge::kafka::provider;
 
 pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     let value = setting.value.as_str();

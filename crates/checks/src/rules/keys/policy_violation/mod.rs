@@ -5,9 +5,9 @@ mod value;
 use crate::base::policy::{Comparison, Demand, Policy};
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use knowledge::kafka::listener::PROTOCOLS;
-use knowledge::kafka::role::Roles;
-use knowledge::kubernetes::is_dropped;
+use kraftlint_knowledge::kafka::listener::PROTOCOLS;
+use kraftlint_knowledge::kafka::role::Roles;
+use kraftlint_knowledge::kubernetes::is_dropped;
 use value::Value;
 
 pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {

@@ -1,9 +1,9 @@
 //! The value that a policy judges: what Kafka works with, even if another key sets it.
 
 use crate::base::prelude::*;
-use knowledge::kafka::listener::upper;
-use knowledge::kafka::synonyms;
-use model::InterBroker;
+use kraftlint_knowledge::kafka::listener::upper;
+use kraftlint_knowledge::kafka::synonyms;
+use kraftlint_model::InterBroker;
 
 /// A known value.
 pub(super) struct Value<'m> {

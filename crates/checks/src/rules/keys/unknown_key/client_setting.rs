@@ -3,9 +3,9 @@
 use crate::base::lookups::cost;
 use crate::base::lookups::librdkafka::OF_LIBRDKAFKA;
 use crate::base::prelude::*;
-use knowledge::neighbour::variables::bare;
-use knowledge::neighbour::{Parser, SPRING, base};
-use knowledge::spelling;
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::{Parser, SPRING, base};
+use kraftlint_knowledge::spelling;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {

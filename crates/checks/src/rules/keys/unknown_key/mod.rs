@@ -9,8 +9,8 @@ use super::finding::{at, help_to_rename, rename, shown};
 use super::loss;
 use super::owner::Owner;
 use crate::base::prelude::*;
-use knowledge::kafka::accepted_values;
-use knowledge::kafka::catalog::Nearest;
+use kraftlint_knowledge::kafka::accepted_values;
+use kraftlint_knowledge::kafka::catalog::Nearest;
 
 pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     let key = setting.key();

@@ -4,9 +4,9 @@ pub(crate) mod scram;
 
 use crate::base::lookups::beside::beside;
 use crate::base::prelude::*;
-use knowledge::neighbour::release::is_since;
-use knowledge::neighbour::{self, Protocol};
-use knowledge::version_number::leading_numbers;
+use kraftlint_knowledge::neighbour::release::is_since;
+use kraftlint_knowledge::neighbour::{self, Protocol};
+use kraftlint_knowledge::version_number::leading_numbers;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let kafka_4 = VersionSet::since((4, 0, 0));

@@ -3,8 +3,8 @@
 //! Sources: confluentinc/librdkafka#4895; edenhill/kcat#462; the recorded cluster `kcat-scram`.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::release::is_since;
-use knowledge::version_number::leading_numbers;
+use kraftlint_knowledge::neighbour::release::is_since;
+use kraftlint_knowledge::version_number::leading_numbers;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut told = HashSet::default();

@@ -3,7 +3,7 @@
 //! Source: opentelemetry-collector-contrib `internal/kafka/configkafka`.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::COLLECTOR;
+use kraftlint_knowledge::neighbour::COLLECTOR;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in cx.model.neighbours.iter().filter(|n| n.program.name == COLLECTOR && !n.has_other_files)

@@ -3,8 +3,8 @@
 //! Source: `set_sasl_config` in logstash-plugins/logstash-integration-kafka.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::LOGSTASH;
-use model::Link;
+use kraftlint_knowledge::neighbour::LOGSTASH;
+use kraftlint_model::Link;
 
 const NAME: &str = "sasl_kerberos_service_name";
 

@@ -5,9 +5,9 @@ pub(crate) mod kerberos;
 
 use crate::base::prelude::*;
 use crate::base::wording::container::wording;
-use knowledge::neighbour::release::Releases;
-use knowledge::neighbour::variables::bare;
-use knowledge::neighbour::{self, CONDUKTOR, Demand, Without, connect};
+use kraftlint_knowledge::neighbour::release::Releases;
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::{self, CONDUKTOR, Demand, Without, connect};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {

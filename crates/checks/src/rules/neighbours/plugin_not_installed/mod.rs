@@ -1,15 +1,15 @@
 //! KL826: a connector or converter that the image of a Connect worker does not have.
 //!
-//! Sources: the Dockerfiles in confluentinc/kafka-images and debezium/container-images; see [`knowledge::neighbour::connect`].
+//! Sources: the Dockerfiles in confluentinc/kafka-images and debezium/container-images; see [`kraftlint_knowledge::neighbour::connect`].
 
 pub(crate) mod of_kafka;
 
 use crate::base::prelude::*;
-use knowledge::image;
-use knowledge::kafka::class::is_name;
-use knowledge::neighbour::connect::CONVERTERS;
-use knowledge::spelling::is_near;
-use model::doubts::Doubt;
+use kraftlint_knowledge::image;
+use kraftlint_knowledge::kafka::class::is_name;
+use kraftlint_knowledge::neighbour::connect::CONVERTERS;
+use kraftlint_knowledge::spelling::is_near;
+use kraftlint_model::doubts::Doubt;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for worker in &cx.model.neighbours {

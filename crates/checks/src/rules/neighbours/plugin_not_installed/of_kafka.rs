@@ -5,8 +5,8 @@
 
 use super::is_untouched;
 use crate::base::prelude::*;
-use knowledge::neighbour::release::Releases;
-use knowledge::neighbour::{KSQLDB, connect};
+use kraftlint_knowledge::neighbour::release::Releases;
+use kraftlint_knowledge::neighbour::{KSQLDB, connect};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {

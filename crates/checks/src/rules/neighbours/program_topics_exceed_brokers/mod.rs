@@ -10,7 +10,7 @@ use crate::base::lookups::beside::beside;
 use crate::base::lookups::brokers::Brokers;
 use crate::base::lookups::program_replicas::{factor, is_source, is_target};
 use crate::base::prelude::*;
-use knowledge::neighbour::{Created, Topic, mirror_maker};
+use kraftlint_knowledge::neighbour::{Created, Topic, mirror_maker};
 
 pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) {
     // Other machines may have more brokers if only the voters are known to be here.

@@ -5,8 +5,8 @@
 use crate::base::lookups::beside::beside;
 use crate::base::lookups::brokers::Brokers;
 use crate::base::prelude::*;
-use knowledge::neighbour::variables::bare;
-use model::Link;
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_model::Link;
 
 pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) {
     let mut told = HashSet::default();

@@ -6,7 +6,7 @@
 use crate::base::lookups::beside::beside;
 use crate::base::prelude::*;
 use crate::rules::neighbours::groups::run_together;
-use knowledge::neighbour::base;
+use kraftlint_knowledge::neighbour::base;
 
 /// The addresses of a reader, the key of its group beside them, and the default.
 const GROUPS: [(&str, &str, &str); 2] = [

@@ -6,7 +6,7 @@ use super::groups::pairs;
 use crate::base::lookups::beside::beside;
 use crate::base::lookups::program_values::value;
 use crate::base::prelude::*;
-use knowledge::neighbour::Group;
+use kraftlint_knowledge::neighbour::Group;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(consumer_among_workers(cx));
@@ -26,7 +26,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn consumer_among_workers(cx: &OneCluster<'_>) -> Option<Finding> {
     let workers: Vec<Member<'_>> = beside(cx)
         .filter_map(|n| Some((n, n.program.group.as_ref()?)))
-        .filter(|(_, group)| group.what == knowledge::neighbour::connect::CLUSTER)
+        .filter(|(_, group)| group.what == kraftlint_knowledge::neighbour::connect::CLUSTER)
         .collect();
     cx.clients().find_map(|client| {
         let mut groups =

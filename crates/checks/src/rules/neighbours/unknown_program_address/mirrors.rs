@@ -3,7 +3,7 @@
 //! Source: `MirrorMakerConfig.ENABLE_INTERNAL_REST_CONFIG` (KIP-710).
 
 use crate::base::prelude::*;
-use knowledge::neighbour::mirror_maker;
+use kraftlint_knowledge::neighbour::mirror_maker;
 
 const KEY: &str = "dedicated.mode.enable.internal.rest";
 

@@ -5,8 +5,8 @@ pub(crate) mod mirrors;
 use super::groups::pairs;
 use crate::base::lookups::program_values::value;
 use crate::base::prelude::*;
-use knowledge::kafka::address::{host_of, is_loopback};
-use knowledge::neighbour::{Group, connect};
+use kraftlint_knowledge::kafka::address::{host_of, is_loopback};
+use kraftlint_knowledge::neighbour::{Group, connect};
 
 pub(crate) fn of_replicas(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.neighbours.iter().filter_map(|neighbour| replicated(cx, neighbour)));

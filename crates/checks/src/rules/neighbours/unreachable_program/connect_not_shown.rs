@@ -3,8 +3,8 @@
 //! Sources: confluentinc/cp-all-in-one#94, #123; tchiotludo/akhq#170, #208.
 
 use crate::base::prelude::*;
-use knowledge::neighbour::release::Releases;
-use knowledge::neighbour::{AKHQ, KSQLDB, connect, control_center};
+use kraftlint_knowledge::neighbour::release::Releases;
+use kraftlint_knowledge::neighbour::{AKHQ, KSQLDB, connect, control_center};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let all = &cx.model.neighbours;

@@ -6,14 +6,14 @@ mod request;
 mod services;
 
 use crate::base::prelude::*;
-use knowledge::certificate;
-use knowledge::neighbour::connect::CONNECT;
-use knowledge::neighbour::library::is_line;
-use knowledge::neighbour::login::is_on;
-use knowledge::script::Call;
-use knowledge::spelling::is_near;
+use kraftlint_knowledge::certificate;
+use kraftlint_knowledge::neighbour::connect::CONNECT;
+use kraftlint_knowledge::neighbour::library::is_line;
+use kraftlint_knowledge::neighbour::login::is_on;
+use kraftlint_knowledge::script::Call;
+use kraftlint_knowledge::spelling::is_near;
+use kraftlint_model::ScriptFile;
 use listening::{deaf, never_healthy, never_ready, not_on_loopback, published_elsewhere};
-use model::ScriptFile;
 use request::{astray, other_scheme, without_port};
 
 /// How the names of images begin that call none of these programs.

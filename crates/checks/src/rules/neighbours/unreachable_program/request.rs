@@ -2,9 +2,9 @@
 
 use super::{JOLOKIA, REGISTRY_URL, Web, services};
 use crate::base::prelude::*;
-use knowledge::neighbour::Parser;
-use knowledge::neighbour::variables::bare;
-use knowledge::spelling::is_slip;
+use kraftlint_knowledge::neighbour::Parser;
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::spelling::is_slip;
 
 /// A request, with the programs that it may be for.
 struct Request<'r> {

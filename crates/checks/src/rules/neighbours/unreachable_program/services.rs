@@ -3,7 +3,7 @@
 use super::Web;
 use crate::base::platform::kubernetes::service_names::may_exist;
 use crate::base::prelude::*;
-use model::Service;
+use kraftlint_model::Service;
 
 /// Those that lead to the program, as far as they are certain.
 fn services<'m>(cx: &Context<'m>, web: &Web<'_>) -> impl Iterator<Item = &'m Service> + Clone + use<'m> {

@@ -5,7 +5,7 @@ use crate::base::lookups::beside::{of_absent_brokers, servers};
 use crate::base::lookups::program_replicas::factor;
 use crate::base::prelude::*;
 use crate::rules::neighbours::program_topics_exceed_brokers::name_of;
-use knowledge::kafka::hosted;
+use kraftlint_knowledge::kafka::hosted;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(of_absent_brokers(cx).filter_map(|neighbour| judge(cx, neighbour)));

@@ -4,10 +4,10 @@ pub(crate) mod hosted;
 
 use crate::base::lookups::beside::beside;
 use crate::base::prelude::*;
-use knowledge::kafka::placeholder;
-use knowledge::neighbour::APICURIO;
-use knowledge::neighbour::release::Releases;
-use model::Topic;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_knowledge::neighbour::APICURIO;
+use kraftlint_knowledge::neighbour::release::Releases;
+use kraftlint_model::Topic;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let topics = || cx.topics();

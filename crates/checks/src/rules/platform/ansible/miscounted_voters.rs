@@ -1,7 +1,7 @@
 //! KL114 without an inventory: a template counts its nodes from one number, and its voters from another.
 
 use crate::base::prelude::*;
-use model::Numbering;
+use kraftlint_model::Numbering;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -1,7 +1,7 @@
 //! KL010: a fixed address that is in no subnet of its network. Compose loads the file, but Docker refuses the container.
 
 use crate::base::prelude::*;
-use reading::compose::Network;
+use kraftlint_reading::compose::Network;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(deployment) = cx.model.deployment_of(cx.node.process) else { return };

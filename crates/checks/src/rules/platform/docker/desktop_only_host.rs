@@ -1,8 +1,8 @@
 //! KL248: a container that uses host.docker.internal, which only Docker Desktop knows without further settings.
 
 use crate::base::prelude::*;
-use model::Platform;
-use model::connections::Place;
+use kraftlint_model::Platform;
+use kraftlint_model::connections::Place;
 
 const HOST: &str = "host.docker.internal";
 

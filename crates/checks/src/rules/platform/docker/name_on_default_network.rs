@@ -3,8 +3,8 @@
 //! Source: the documentation of Docker's bridge driver: on the default network, containers only reach each other by address.
 
 use crate::base::prelude::*;
-use model::Networking;
-use model::connections::Place;
+use kraftlint_model::Networking;
+use kraftlint_model::connections::Place;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -1,7 +1,7 @@
 //! KL639: options of `docker run` that stand behind the image, where they are the container's command.
 
 use crate::base::prelude::*;
-use knowledge::script::late_option;
+use kraftlint_knowledge::script::late_option;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for process in

@@ -3,8 +3,8 @@
 use super::operator_labels;
 use crate::base::finding;
 use crate::base::prelude::*;
-use model::connections::Place;
-use model::{Labels, NetworkPolicy, NodeRef, Resources};
+use kraftlint_model::connections::Place;
+use kraftlint_model::{Labels, NetworkPolicy, NodeRef, Resources};
 
 /// How many blocked connections to one node are reported for each direction.
 const MOST_SHOWN: usize = 32;

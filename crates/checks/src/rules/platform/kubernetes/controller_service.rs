@@ -3,8 +3,8 @@
 //! A pod finds itself under its own host name. All other pods go through the Service of that name.
 
 use crate::base::prelude::*;
-use model::Service;
-use model::links::{Asked, asked};
+use kraftlint_model::Service;
+use kraftlint_model::links::{Asked, asked};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -44,7 +44,7 @@ fn leads_to(cx: &OneNode<'_>, caller: &Node, host: &str, service: &Service) -> b
         return false;
     }
 
-    let is_name_of_pod = |pod: &model::Pod| {
+    let is_name_of_pod = |pod: &kraftlint_model::Pod| {
         pod.hostname.as_ref().is_some_and(|own| may_be(own, name))
             || pod.set.as_ref().is_some_and(|set| set.ordinal_in(name).is_some())
     };

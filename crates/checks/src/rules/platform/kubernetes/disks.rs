@@ -5,9 +5,9 @@
 use crate::base::faults::folder_in_log_dirs;
 use crate::base::prelude::*;
 use crate::base::wording::command::path_argument;
-use model::storage::dirs::Dir;
-use model::storage::keeper::Keeper;
-use model::{Pod, PodVolume};
+use kraftlint_model::storage::dirs::Dir;
+use kraftlint_model::storage::keeper::Keeper;
+use kraftlint_model::{Pod, PodVolume};
 
 /// Storage classes with these words provide folders of the machine or of a file server, for everybody.
 const OPEN_FOLDERS: [&str; 4] = ["local-path", "hostpath", "host-path", "nfs"];

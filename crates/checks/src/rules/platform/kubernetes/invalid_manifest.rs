@@ -4,8 +4,8 @@ use std::mem::discriminant;
 
 use crate::base::english::join_all;
 use crate::base::prelude::*;
-use knowledge::schema::Type;
-use model::{Flaw, InvalidField, InvalidObject};
+use kraftlint_knowledge::schema::Type;
+use kraftlint_model::{Flaw, InvalidField, InvalidObject};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for object in cx.deployment.resources().into_iter().flat_map(|resources| &resources.invalid) {

@@ -3,7 +3,7 @@
 //! Source: the kubelet's `makeEnvironmentVariables`.
 
 use crate::base::prelude::*;
-use knowledge::spelling;
+use kraftlint_knowledge::spelling;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     if !cx.deployment.is_kubernetes() {

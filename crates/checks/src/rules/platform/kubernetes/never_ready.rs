@@ -5,11 +5,11 @@ use crate::base::finding::advice::{NewProbe, OldTest, ProbeChange};
 use crate::base::lookups::health_target::{asked, deciding, tool};
 use crate::base::prelude::*;
 use crate::base::wording::command::{explained, kubectl, object_name};
-use knowledge::kafka::address::{is_loopback, is_name_of_service};
-use knowledge::kafka::voter::Voters;
-use model::connections::{Route, on_port};
-use model::health::{CheckKind, Test};
-use model::{Pod, Service};
+use kraftlint_knowledge::kafka::address::{is_loopback, is_name_of_service};
+use kraftlint_knowledge::kafka::voter::Voters;
+use kraftlint_model::connections::{Route, on_port};
+use kraftlint_model::health::{CheckKind, Test};
+use kraftlint_model::{Pod, Service};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(pod) = cx.model.pod(cx.node) else { return };

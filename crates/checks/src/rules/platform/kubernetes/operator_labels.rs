@@ -1,7 +1,7 @@
 //! The labels by which people select the pods of an operator. The pods have more.
 
 use crate::base::prelude::*;
-use model::Operator;
+use kraftlint_model::Operator;
 
 /// Empty if no operator makes the node.
 pub(super) fn of(model: &Model, node: &Node) -> Vec<(String, String)> {

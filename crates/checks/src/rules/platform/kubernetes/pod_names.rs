@@ -4,8 +4,8 @@
 
 use crate::base::platform::kubernetes::service_names::{may_exist, names, other_namespace};
 use crate::base::prelude::*;
-use model::connections::{Place, Route};
-use model::{Networking, Pod};
+use kraftlint_model::connections::{Place, Route};
+use kraftlint_model::{Networking, Pod};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let pods = || cx.members().filter_map(|node| Some((node, cx.model.pod(node)?)));

@@ -4,7 +4,7 @@
 
 use crate::base::platform::kubernetes::service_names::{may_exist, other_namespace};
 use crate::base::prelude::*;
-use model::StatefulSet;
+use kraftlint_model::StatefulSet;
 
 const KEY: &str = "controller.quorum.bootstrap.servers";
 

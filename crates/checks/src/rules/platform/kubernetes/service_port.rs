@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use crate::base::faults::foreign_address;
 use crate::base::prelude::*;
-use model::{Service, ServicePort};
+use kraftlint_model::{Service, ServicePort};
 
 /// Those that Kubernetes allows by default.
 const NODE_PORTS: RangeInclusive<u16> = 30_000..=32_767;

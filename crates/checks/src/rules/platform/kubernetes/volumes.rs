@@ -3,7 +3,7 @@
 use crate::base::faults::temporary_data::Purpose;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms;
-use reading::container::MountKind;
+use kraftlint_reading::container::MountKind;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(in_empty_dir(cx));

@@ -7,7 +7,7 @@ use crate::base::faults::voter_address;
 use crate::base::lookups::voter_lists::Listed;
 use crate::base::platform::kubernetes::service_names::is_defined;
 use crate::base::prelude::*;
-use model::{Pod, StatefulSet};
+use kraftlint_model::{Pod, StatefulSet};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for list in cx.listed() {

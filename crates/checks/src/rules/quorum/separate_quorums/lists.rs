@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use super::spread;
 use crate::base::lookups::founders;
 use crate::base::prelude::*;
-use knowledge::kafka::storage_tool::{self, InitialController};
+use kraftlint_knowledge::kafka::storage_tool::{self, InitialController};
 
 pub(super) const KEEP_DIRECTORIES: &str =
     "If the cluster has data, only correct the command, and keep the directories.";

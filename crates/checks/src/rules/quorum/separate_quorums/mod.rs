@@ -12,7 +12,7 @@ use crate::base::lookups::dynamic_quorum::image_needs_voters;
 use crate::base::lookups::formats;
 use crate::base::lookups::formats::has_open_choice;
 use crate::base::prelude::*;
-use knowledge::script::Format;
+use kraftlint_knowledge::script::Format;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -161,7 +161,7 @@ fn separate(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
         .advise(Tools::of_cluster(cx, first).run_after("Once each of the others has caught up,", Task::AddController));
         return Some(spread(finding, alone.iter().map(|(n, s)| (*n, *s, "another one-node quorum"))));
     }
-    let lists: Vec<(&Node, &reading::text::Text)> = nodes
+    let lists: Vec<(&Node, &kraftlint_reading::text::Text)> = nodes
         .iter()
         .filter(|n| runs_dynamic(n))
         .filter_map(|n| Some((*n, n.likely_formats().iter().find_map(|f| f.initial_controllers.as_ref())?)))

@@ -7,9 +7,9 @@ mod series;
 use crate::base::advice::assignments::Assignments;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
-use knowledge::kafka::cluster_id::IdValue;
-use knowledge::kafka::voter;
-use model::Naming;
+use kraftlint_knowledge::kafka::cluster_id::IdValue;
+use kraftlint_knowledge::kafka::voter;
+use kraftlint_model::Naming;
 use series::needs_peers;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {

@@ -3,7 +3,7 @@
 //! Two copies are not enough, because they are common in demos of two clusters.
 
 use crate::base::prelude::*;
-use model::Naming;
+use kraftlint_model::Naming;
 
 /// What the copies of one service or file share: their place, and their name without its number or letter.
 pub(super) fn key(cx: &Context<'_>, node: &Node) -> String {
@@ -95,7 +95,7 @@ fn are_shards(cx: &Context<'_>, nodes: &[&Node]) -> bool {
     // Each broker of a cluster often has an exporter of its own.
     for client in cx.model.clients.iter().filter(|client| !client.name.contains("exporter")) {
         let [(_, servers)] = client.bootstrap.as_slice() else { continue };
-        let servers = knowledge::kafka::voter::bootstrap_servers(servers.slice());
+        let servers = kraftlint_knowledge::kafka::voter::bootstrap_servers(servers.slice());
         let [only] = servers.as_slice() else { continue };
         let Some(host) = only.address.and_then(|address| address.host.known()) else { continue };
         if let Resolved::Node(node) = cx.model.resolve_from(client.process, host)

@@ -2,7 +2,7 @@
 
 use crate::base::english::join_all;
 use crate::base::prelude::*;
-use knowledge::kafka::voter::bootstrap_servers;
+use kraftlint_knowledge::kafka::voter::bootstrap_servers;
 
 /// A setting that names the voter's container by the unresolvable host name.
 pub(super) struct OtherUse<'m> {

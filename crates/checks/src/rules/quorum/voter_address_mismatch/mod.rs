@@ -10,8 +10,8 @@ use crate::base::faults::voter_address::{VOTERS, finding};
 use crate::base::lookups::outliers;
 use crate::base::lookups::outliers::majority::Majority;
 use crate::base::prelude::*;
-use model::links::{Barrier, Link};
-use reading::text::Same;
+use kraftlint_model::links::{Barrier, Link};
+use kraftlint_reading::text::Same;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if cx.links.of_quorum().all(|link| link.barrier().is_none()) {

@@ -8,7 +8,7 @@ use crate::base::lookups::numbers::{Number, number};
 use crate::base::lookups::object_storage::replaces_replicas;
 use crate::base::lookups::transactions;
 use crate::base::prelude::*;
-use model::Topic;
+use kraftlint_model::Topic;
 
 /// Up to 3.6, writes with acks=all fail if a topic has fewer replicas than must be in sync. Later, all of its replicas are enough
 /// (KAFKA-15583).

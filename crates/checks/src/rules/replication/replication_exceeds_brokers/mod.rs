@@ -10,8 +10,8 @@ use crate::base::lookups::brokers::Brokers;
 use crate::base::lookups::numbers::{Number, number};
 use crate::base::lookups::transactions;
 use crate::base::prelude::*;
-use knowledge::script::Call;
-use model::{Feature, Topic};
+use kraftlint_knowledge::script::Call;
+use kraftlint_model::{Feature, Topic};
 
 const OFFSETS: &str = "offsets.topic.replication.factor";
 const TRANSACTIONS: &str = "transaction.state.log.replication.factor";

@@ -8,10 +8,9 @@ use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{UNKNOWN, is_internal};
 use crate::rules::sizes::comparison::{Comparison, Fit, Limits, SOCKET_LIMIT};
 use crate::rules::sizes::producers::{Producers, Unknown};
-use model::LooseLimit;
-use model::Topic;
-use model::size_limits::{ForeignKey, Unsure};
-use reading::state::{Number, State};
+use kraftlint_model::size_limits::{ForeignKey, Unsure};
+use kraftlint_model::{LooseLimit, Topic};
+use kraftlint_reading::state::{Number, State};
 
 /// A limit that never takes effect does not show what a producer sends.
 pub(super) fn of_libraries(limits: &Limits<'_>) -> Result<(), Missing> {

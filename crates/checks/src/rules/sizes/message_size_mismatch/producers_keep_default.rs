@@ -7,7 +7,7 @@ use crate::base::lookups::client_limits::{MAX_REQUEST_SIZE, may_set_limit};
 use crate::base::lookups::size_limits::{BrokerLimit, DEFAULT_LIMIT, MESSAGE_MAX_BYTES, number};
 use crate::base::outcome::Missing;
 use crate::base::prelude::*;
-use knowledge::neighbour::connect;
+use kraftlint_knowledge::neighbour::connect;
 
 const WORKER_KEY: &str = "producer.max.request.size";
 const CONNECTOR_KEY: &str = "producer.override.max.request.size";

@@ -4,7 +4,7 @@ use crate::base::advice::assignments::Assignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::new_lines::removal;
 use crate::base::prelude::*;
-use model::InterBroker;
+use kraftlint_model::InterBroker;
 
 const INTER_BROKER_NAME: &str = "inter.broker.listener.name";
 const CONTROLLER_NAMES: &str = "controller.listener.names";

@@ -12,7 +12,7 @@ use crate::base::outcome::{
     does_not_apply,
 };
 use crate::base::prelude::*;
-use model::InterBroker;
+use kraftlint_model::InterBroker;
 
 const NAMES: &str = "controller.listener.names";
 const BY_NAME: &str = "inter.broker.listener.name";

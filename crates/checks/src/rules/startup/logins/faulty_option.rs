@@ -1,6 +1,6 @@
 //! KL702: the option of a `sasl.jaas.config` whose value Kafka cannot parse.
 
-use knowledge::kafka::{jaas, placeholder};
+use kraftlint_knowledge::kafka::{jaas, placeholder};
 
 /// The options that a message may name. Any other word could be part of an unquoted password with spaces.
 const WELL_KNOWN: [&str; 12] = [

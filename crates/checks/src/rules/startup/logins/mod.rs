@@ -12,9 +12,9 @@ use crate::base::advice::key_spelling::spelled;
 use crate::base::lookups::channels::{Channel, known};
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
-use knowledge::image::dockerfile::Built;
-use knowledge::kafka::class::{self, Found};
-use knowledge::kafka::jaas;
+use kraftlint_knowledge::image::dockerfile::Built;
+use kraftlint_knowledge::kafka::class::{self, Found};
+use kraftlint_knowledge::kafka::jaas;
 
 const LOGIN: &str = "sasl.jaas.config";
 const ENABLED: &str = "sasl.enabled.mechanisms";

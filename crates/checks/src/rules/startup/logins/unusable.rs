@@ -5,7 +5,7 @@
 
 use crate::base::lookups::channels::Channel;
 use crate::base::prelude::*;
-use model::Module;
+use kraftlint_model::Module;
 
 const OAUTH: &str = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule";
 const KERBEROS: &str = "com.sun.security.auth.module.Krb5LoginModule";

@@ -11,12 +11,12 @@ use crate::base::finding::refusal::refusal_of_client;
 use crate::base::lookups::config_providers::has_providers;
 use crate::base::lookups::helm_numbers::has_exponent_from_helm;
 use crate::base::prelude::*;
-use knowledge::kafka::accepted_values::{self, Judgement};
-use knowledge::kafka::address::is_host_char;
-use knowledge::kafka::catalog::Type;
-use knowledge::kafka::listener::{PROTOCOLS, ReadProtocolMap};
-use knowledge::kafka::version::Parts;
-use knowledge::kafka::{class, placeholder};
+use kraftlint_knowledge::kafka::accepted_values::{self, Judgement};
+use kraftlint_knowledge::kafka::address::is_host_char;
+use kraftlint_knowledge::kafka::catalog::Type;
+use kraftlint_knowledge::kafka::listener::{PROTOCOLS, ReadProtocolMap};
+use kraftlint_knowledge::kafka::version::Parts;
+use kraftlint_knowledge::kafka::{class, placeholder};
 use new_words::allow_for_new_word;
 
 /// Keys whose values other rules judge.

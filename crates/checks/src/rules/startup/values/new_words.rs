@@ -3,10 +3,10 @@
 use super::Instances;
 use crate::base::finding::newer_release::lower_for_release;
 use crate::base::prelude::*;
-use knowledge::kafka::accepted_values;
-use knowledge::kafka::catalog::Type;
-use knowledge::kafka::version::Release;
-use knowledge::spelling;
+use kraftlint_knowledge::kafka::accepted_values;
+use kraftlint_knowledge::kafka::catalog::Type;
+use kraftlint_knowledge::kafka::version::Release;
+use kraftlint_knowledge::spelling;
 
 /// Makes a warning of a finding about the value of `key`, if that may have come with the release of the node.
 pub(in crate::rules::startup) fn allow_for_new_word(

@@ -4,7 +4,7 @@
 //! 4.1.2. `crates/knowledge/catalog/classes.tsv` has Kafka's own plugins.
 
 use crate::base::prelude::*;
-use knowledge::spelling;
+use kraftlint_knowledge::spelling;
 
 const AUTHORIZER: &str = "authorizer.class.name";
 /// Takes classes of `org.apache.kafka.common.metrics.MetricsReporter`.

@@ -9,8 +9,8 @@ use crate::base::platform::operators::operator_updates;
 use crate::base::prelude::*;
 use crate::base::wording::generated::is_only_modelled;
 use crate::rules::state::values::{canonical, in_files, quotable, setting};
-use knowledge::kafka::data_keys::{Stake, stake};
-use reading::state::{State, Value};
+use kraftlint_knowledge::kafka::data_keys::{Stake, stake};
+use kraftlint_reading::state::{State, Value};
 
 /// One dynamic value that wins on one broker.
 struct Override<'m> {

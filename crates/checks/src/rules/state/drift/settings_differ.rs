@@ -9,9 +9,9 @@ use crate::base::wording::generated::is_only_modelled;
 use crate::rules::state::values::{
     dynamic_setting, family, in_files, in_state, quotable, real_setting, setting,
 };
-use knowledge::image::samples::is_general_line;
-use knowledge::kafka::data_keys::{Stake, stake};
-use reading::state::{Broker, Value};
+use kraftlint_knowledge::image::samples::is_general_line;
+use kraftlint_knowledge::kafka::data_keys::{Stake, stake};
+use kraftlint_reading::state::{Broker, Value};
 
 /// One key of one node.
 struct Difference<'m> {

@@ -4,7 +4,7 @@ pub(crate) mod certificates_with_sasl;
 
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
-use knowledge::kafka::synonyms;
+use kraftlint_knowledge::kafka::synonyms;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

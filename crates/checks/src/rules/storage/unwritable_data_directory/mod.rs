@@ -4,10 +4,10 @@ pub(crate) mod mount;
 
 use crate::base::prelude::*;
 use crate::base::wording::command::{explained, path_argument};
-use knowledge::image::contents::Contents;
-use model::storage::dirs::Dir;
-use model::storage::keeper::Keeper;
-use reading::container::MountKind;
+use kraftlint_knowledge::image::contents::Contents;
+use kraftlint_model::storage::dirs::Dir;
+use kraftlint_model::storage::keeper::Keeper;
+use kraftlint_reading::container::MountKind;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut faults: Vec<Fault<'_>> = cx.members().filter_map(|node| judge(cx, node)).collect();

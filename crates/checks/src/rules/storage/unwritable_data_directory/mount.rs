@@ -4,7 +4,7 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::command::path_argument;
-use knowledge::image;
+use kraftlint_knowledge::image;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for process in cx.deployment.processes.iter().filter(|s| s.build.is_none() && s.user.is_none()) {

@@ -9,8 +9,8 @@ use crate::base::lookups::size_limits::{
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use crate::rules::sizes::in_files::{self, BUFFER_MEMORY, Level, SizeLimit};
-use model::Loaded;
-use reading::source::Sources;
+use kraftlint_model::Loaded;
+use kraftlint_reading::source::Sources;
 pub(super) use rejection::Rejection;
 use rejection::Side;
 

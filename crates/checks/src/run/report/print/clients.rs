@@ -5,7 +5,7 @@ use std::cell::OnceCell;
 use crate::base::diagnostic::concerned::{Kind, Party};
 use crate::base::finding::Caller;
 use crate::base::prelude::*;
-use model::mention::names_in;
+use kraftlint_model::mention::names_in;
 
 /// The clients of a run, once a finding needs them.
 #[derive(Default)]

@@ -4,7 +4,7 @@
 //! by hand may be known by its property file.
 
 use crate::base::prelude::*;
-use model::BuildSource;
+use kraftlint_model::BuildSource;
 
 /// The whole compose files that are stacked with another one.
 pub(super) struct FormerNames(HashSet<FileId>);

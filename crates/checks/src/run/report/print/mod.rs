@@ -24,7 +24,7 @@ use crate::run::variants::sharing::Sharing;
 use crate::run::variants::stages::stage_of;
 use clients::Clients;
 use former_names::FormerNames;
-use knowledge::script::unit_of_drop_in;
+use kraftlint_knowledge::script::unit_of_drop_in;
 use repeats::{Gist, Printed, SameFaults};
 use stage_names::{ProjectsWithAddedStages, is_proven_plain_start, repeats_on_hosts, stage_names};
 

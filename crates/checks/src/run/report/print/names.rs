@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::run::report::merge::{Fault, numbered_node};
-use model::mention::{Mention, names_in, renamed, unmarked};
+use kraftlint_model::mention::{Mention, names_in, renamed, unmarked};
 
 /// The message for the finding's own node.
 pub(super) fn message(finding: &Finding) -> String {

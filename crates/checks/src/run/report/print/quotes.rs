@@ -2,7 +2,7 @@
 
 use crate::base::forecast::Quote;
 use crate::base::prelude::*;
-use knowledge::secret::is_secret_key;
+use kraftlint_knowledge::secret::is_secret_key;
 
 /// One for the first error of each rule.
 pub(crate) fn of_errors<'f>(findings: impl Iterator<Item = &'f Finding>) -> Vec<Quote> {

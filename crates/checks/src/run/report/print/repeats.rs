@@ -8,10 +8,10 @@ use crate::base::prelude::*;
 use crate::run::variants::other_clusters::needs::new_values;
 use crate::run::variants::other_clusters::spared::short_names;
 use crate::run::variants::stages::stage_of;
-use model::mention::{Mention, names_in, renamed, unmarked};
-use model::stage::{Stage, StageKind};
-use model::{DeploymentRef, Variant};
-use reading::compose::Basis;
+use kraftlint_model::mention::{Mention, names_in, renamed, unmarked};
+use kraftlint_model::stage::{Stage, StageKind};
+use kraftlint_model::{DeploymentRef, Variant};
+use kraftlint_reading::compose::Basis;
 
 /// A diagnostic, with what it takes to find its repeats.
 pub(crate) struct Printed<'m> {

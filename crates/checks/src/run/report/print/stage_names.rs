@@ -6,10 +6,10 @@ use crate::base::diagnostic::{AddedStages, PLAIN_START, is_plain_start};
 use crate::base::platform::containers::project_with_overlays;
 use crate::base::prelude::*;
 use crate::run::variants::stages::stage_of;
-use model::stage::{Stage, StageKind};
-use model::{DeploymentRef, Variant};
-use reading::by_name;
-use reading::compose::Basis;
+use kraftlint_model::stage::{Stage, StageKind};
+use kraftlint_model::{DeploymentRef, Variant};
+use kraftlint_reading::by_name;
+use kraftlint_reading::compose::Basis;
 
 /// The names under which a baseline stores the stages or variants of a finding. `None` if its platform has none.
 pub(super) fn stage_names(

@@ -1,7 +1,7 @@
 //! Gives the primary label to the line to change. A listener may show the fault, while the fix is in the protocol map or in a client.
 
 use crate::base::diagnostic::{Diagnostic, Label};
-use reading::source::Span;
+use kraftlint_reading::source::Span;
 
 /// It is at `place` if the rule says so, or else the only label that the fix changes.
 pub(super) fn mark(finding: &mut Diagnostic, place: Option<Span>) {

@@ -1,7 +1,7 @@
 //! The blocks of a file, by their indentation. Whoever reads one line of a block also gets a line that is added to it.
 
 use crate::base::prelude::*;
-use reading::source::{File, Sources};
+use kraftlint_reading::source::{File, Sources};
 
 /// The lines around the start of `place` that are indented at least `depth` columns. For a depth of 0, that is the whole file.
 pub(super) fn block_around(sources: &Sources, place: Span, depth: usize) -> Span {

@@ -9,7 +9,7 @@ use crate::base::english::these_lines;
 use crate::base::platform::containers::project_with_overlays;
 use crate::base::prelude::*;
 use crate::base::survey::{Action, Need};
-use reading::compose::{is_default_file, stage_in};
+use kraftlint_reading::compose::{is_default_file, stage_in};
 
 const MAPPING: Notation = Notation::Mapping { quotes_numbers: false };
 

@@ -12,7 +12,7 @@ use crate::base::advice::yaml_lines::YamlFile;
 use crate::base::prelude::*;
 use crate::base::survey::{Need, Outside, Slip};
 use crate::run::weigh::plain_starts::is_plain_start;
-use model::{Variant, VariantKind};
+use kraftlint_model::{Variant, VariantKind};
 
 /// The clusters that share the files of a run: its own, and those that a survey has found around them.
 pub(crate) struct Reach<'m> {

@@ -4,7 +4,7 @@ use super::users::all_variants;
 use super::view::nodes;
 use crate::base::prelude::*;
 use crate::base::survey::Outside;
-use knowledge::kafka::cluster_id::IdValue;
+use kraftlint_knowledge::kafka::cluster_id::IdValue;
 
 /// What a survey has in common with its run.
 #[derive(Default)]

@@ -1,8 +1,8 @@
 //! Those whom a change must not reach, and the words that name them.
 
 use crate::base::prelude::*;
-use model::{Variant, VariantKind};
-use reading::source::Sources;
+use kraftlint_model::{Variant, VariantKind};
+use kraftlint_reading::source::Sources;
 
 /// Somebody who needs a line as it is, or may.
 pub(crate) enum Spared<'m> {

@@ -2,7 +2,7 @@
 
 use crate::base::diagnostic::trace;
 use crate::base::prelude::*;
-use model::{Variant, VariantKind};
+use kraftlint_model::{Variant, VariantKind};
 
 /// The variants that use each file.
 pub(crate) struct Users<'m>(HashMap<FileId, Vec<&'m Variant>>);

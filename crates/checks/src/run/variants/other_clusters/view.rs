@@ -10,8 +10,8 @@ use crate::base::advice::yaml_lines::YamlFile;
 use crate::base::platform::containers::project_with_overlays;
 use crate::base::prelude::*;
 use crate::base::survey::{Action, Need, Needs, Outside, Slip};
-use model::Variant;
-use model::stage::Stage;
+use kraftlint_model::Variant;
+use kraftlint_model::stage::Stage;
 
 /// The model of the run itself, or that of a survey. Its methods take places of the run.
 pub(super) struct View<'m> {

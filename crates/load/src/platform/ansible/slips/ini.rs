@@ -2,8 +2,8 @@
 
 use crate::platform::ansible::words;
 use crate::shared::prelude::*;
-use knowledge::spelling;
-use model::slip::{Mistake, NameKind, Slip};
+use kraftlint_knowledge::spelling;
+use kraftlint_model::slip::{Mistake, NameKind, Slip};
 
 /// How many unknown groups are compared with all known ones.
 const MOST_UNKNOWN: usize = 16;

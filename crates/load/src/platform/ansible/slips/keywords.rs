@@ -3,9 +3,9 @@
 //! Source: `fattributes` of the classes `Play`, `Task` and `Block`.
 
 use crate::platform::ansible::inventories::KEYS_OF_GROUP;
-use knowledge::spelling;
-use model::slip::{NameKind, Slip};
-use reading::jinja::Value;
+use kraftlint_knowledge::spelling;
+use kraftlint_model::slip::{NameKind, Slip};
+use kraftlint_reading::jinja::Value;
 
 const OF_PLAY: &str = "\
     become become_user environment gather_facts handlers hosts name post_tasks pre_tasks roles serial tags \

@@ -8,9 +8,9 @@ use crate::platform::ansible::run::Run;
 use crate::platform::ansible::variables::{Layer, is_set_by_ansible};
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use knowledge::spelling;
-use model::slip::{Mistake, NameKind, Slip};
-use reading::jinja::{Missing, Value};
+use kraftlint_knowledge::spelling;
+use kraftlint_model::slip::{Mistake, NameKind, Slip};
+use kraftlint_reading::jinja::{Missing, Value};
 
 /// Where a variable is first set, and for which host.
 struct Definition {

@@ -3,7 +3,7 @@
 use super::paths::Paths;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use reading::source::Glob;
+use kraftlint_reading::source::Glob;
 
 /// A larger set is not followed.
 const MAX_APPLICATIONS: usize = 1000;

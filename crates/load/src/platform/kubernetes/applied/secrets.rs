@@ -3,8 +3,8 @@
 use super::super::objects::{Object, Objects};
 use super::super::operators::kinds;
 use crate::shared::prelude::*;
-use knowledge::strimzi::CLUSTER_LABEL;
-use model::applied::{Applied, Location, SecretSource, SecretUse};
+use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
+use kraftlint_model::applied::{Applied, Location, SecretSource, SecretUse};
 
 pub(crate) fn add(sources: &Sources, objects: &Objects, applied: &mut Applied) {
     let plain = objects.plain().count();

@@ -8,8 +8,8 @@ use super::application_sets::{self, Parameters};
 use super::paths::Paths;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::applied::{Applier, Deployer};
-use reading::source::Glob;
+use kraftlint_model::applied::{Applier, Deployer};
+use kraftlint_reading::source::Glob;
 
 /// Argo CD matches a whole path as if it were one name, so `*` also stands for folders.
 const SLASH: &str = "\u{1}";

@@ -3,8 +3,8 @@
 use super::super::charts::Charts;
 use super::super::installs::Install;
 use crate::shared::prelude::*;
-use model::applied::ReleaseName;
-use reading::source::role_of;
+use kraftlint_model::applied::ReleaseName;
+use kraftlint_reading::source::role_of;
 
 /// A plan compares commands and deployers by itself, but not a helmfile, a task or Terraform.
 fn files_with_values(sources: &Sources, install: &Install) -> impl Iterator<Item = String> {

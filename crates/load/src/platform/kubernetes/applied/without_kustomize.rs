@@ -7,7 +7,7 @@ use super::super::objects::is_kustomization;
 use super::super::substitution::is_plain;
 use super::ways::Ways;
 use crate::shared::prelude::*;
-use reading::comments;
+use kraftlint_reading::comments;
 
 pub(crate) struct OtherAppliers<'a> {
     reader: &'a Reader<'a>,

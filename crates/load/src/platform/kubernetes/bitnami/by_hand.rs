@@ -4,8 +4,8 @@ use super::super::installs::{Chart, Install};
 use crate::shared::prelude::*;
 use crate::shared::signs;
 use crate::shared::value::Value;
-use knowledge::bitnami_chart::{self, Instead, Version};
-use model::ChartValue;
+use kraftlint_knowledge::bitnami_chart::{self, Instead, Version};
+use kraftlint_model::ChartValue;
 
 /// A file without any of these is not parsed.
 const WORDS: [&str; 8] = [
@@ -84,7 +84,8 @@ fn has_setting(text: &str) -> bool {
 }
 
 fn is_key_of(section: &str, key: &str) -> bool {
-    bitnami_chart::keys_below(section).any(|known| known == key || knowledge::helm::is_typo(key, known))
+    bitnami_chart::keys_below(section)
+        .any(|known| known == key || kraftlint_knowledge::helm::is_typo(key, known))
 }
 
 /// `values-dev.yaml` may only have what differs from the `values.yaml` beside it.

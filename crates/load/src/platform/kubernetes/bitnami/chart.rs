@@ -7,9 +7,9 @@ use super::settings;
 use super::values::{Role, Values, is_empty, joined, made, printed};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::bitnami_chart;
-use knowledge::image::{Family, of_family};
-use knowledge::kubernetes::POD_NAME_LABEL;
+use kraftlint_knowledge::bitnami_chart;
+use kraftlint_knowledge::image::{Family, of_family};
+use kraftlint_knowledge::kubernetes::POD_NAME_LABEL;
 
 pub(super) fn objects(values: &Values<'_>) -> Vec<Value> {
     let chart = Chart { values, place: values.place("") };

@@ -8,8 +8,8 @@ use super::listeners::OWN_ADDRESS;
 use super::values::made;
 use crate::shared::prelude::*;
 use crate::shared::value::{MISSING, Value};
-use reading::container::MountKind;
-use reading::text::HOLE;
+use kraftlint_reading::container::MountKind;
+use kraftlint_reading::text::HOLE;
 
 /// Where Kafka finds the result.
 pub(super) const CONFIG_FILE: &str = "/opt/bitnami/kafka/config/server.properties";

@@ -3,8 +3,8 @@
 use super::lines::Lines;
 use super::values::{Role, Values, joined, made};
 use crate::shared::prelude::*;
-use knowledge::bitnami_chart::Version;
-use reading::text::HOLE;
+use kraftlint_knowledge::bitnami_chart::Version;
+use kraftlint_reading::text::HOLE;
 
 /// The init container replaces this with the address of its pod.
 pub(super) const OWN_ADDRESS: &str = "advertised-address-placeholder";

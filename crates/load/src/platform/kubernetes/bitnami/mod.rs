@@ -23,10 +23,10 @@ use super::workload::Workload;
 use crate::platform::copies;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::bitnami_chart::{self, Version};
-use model::applied::ReleaseName;
-use model::{BitnamiRelease, ChartValue, Lack, Variant, VariantKind};
-use reading::budget::{Budget, Limit, beyond};
+use kraftlint_knowledge::bitnami_chart::{self, Version};
+use kraftlint_model::applied::ReleaseName;
+use kraftlint_model::{BitnamiRelease, ChartValue, Lack, Variant, VariantKind};
+use kraftlint_reading::budget::{Budget, Limit, beyond};
 use values::{MAX_PODS, TOO_MANY_PODS, Values, is_empty};
 
 /// The chart has no key that is nested deeper.

@@ -6,8 +6,8 @@ use super::listeners;
 use super::values::{Role, Values, joined, made, printed};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::bitnami_chart::{SETTINGS_OF_22, Version};
-use knowledge::image::{Family, of_family};
+use kraftlint_knowledge::bitnami_chart::{SETTINGS_OF_22, Version};
+use kraftlint_knowledge::image::{Family, of_family};
 
 pub(super) fn file(values: &Values<'_>, role: Role) -> Text {
     let mut lines = Lines::default();
@@ -108,7 +108,7 @@ fn write_quorum(values: &Values<'_>, lines: &mut Lines) {
         let id = match first.number::<usize>() {
             _ if !is_static => String::new(),
             Some(first) => format!("{}@", first.saturating_add(number)),
-            None => format!("{}@", reading::text::HOLE),
+            None => format!("{}@", kraftlint_reading::text::HOLE),
         };
         values.made(format!("{id}{name}-{number}.{domain}:{port}"), &role.key("replicaCount"))
     };

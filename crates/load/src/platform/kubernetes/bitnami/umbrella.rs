@@ -4,7 +4,7 @@ use super::super::dependencies::{is_bitnami_kafka, is_enabled, key};
 use super::super::installs::{Chart, Install, tree};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::bitnami_chart::is_path_as_key;
+use kraftlint_knowledge::bitnami_chart::is_path_as_key;
 
 pub(super) struct Umbrella {
     pub(super) folder: String,

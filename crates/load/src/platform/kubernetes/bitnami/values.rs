@@ -5,9 +5,9 @@ use std::cell::Cell;
 use super::super::installs::Install;
 use crate::shared::prelude::*;
 use crate::shared::value::{MISSING, Value};
-use knowledge::bitnami_chart::{self, Version};
-use knowledge::schema::Type;
-use reading::budget::Limit;
+use kraftlint_knowledge::bitnami_chart::{self, Version};
+use kraftlint_knowledge::schema::Type;
+use kraftlint_reading::budget::Limit;
 
 /// Lists with an entry for each pod are not made for more pods.
 pub(super) const MAX_PODS: usize = 256;
@@ -239,7 +239,7 @@ impl<'v> Values<'v> {
 /// A text that stands for `place` as a whole, and keeps its holes.
 pub(super) fn made(text: &str, place: Span) -> Text {
     let mut out = Text::at(place);
-    for (part, number) in text.split(reading::text::HOLE).zip(0..) {
+    for (part, number) in text.split(kraftlint_reading::text::HOLE).zip(0..) {
         if number > 0 {
             out.push_hole(place);
         }

@@ -5,7 +5,7 @@
 
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::schema::Type;
+use kraftlint_knowledge::schema::Type;
 
 /// The functions that give the values of a release.
 const FUNCTIONS: [&str; 4] = ["file", "templatefile", "yamlencode", "jsonencode"];

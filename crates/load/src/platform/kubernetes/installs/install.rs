@@ -4,9 +4,9 @@ use super::super::objects::Installer;
 use super::tree;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::bitnami_chart::is_repository;
-use model::applied::Deployer;
-use reading::text::HOLE;
+use kraftlint_knowledge::bitnami_chart::is_repository;
+use kraftlint_model::applied::Deployer;
+use kraftlint_reading::text::HOLE;
 
 /// Which chart is installed.
 #[derive(Clone, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use super::super::commands::Call;
 use super::install::{Chart, Install};
 use super::tree::{self, scalar};
 use crate::shared::prelude::*;
-use knowledge::script::Input;
+use kraftlint_knowledge::script::Input;
 
 /// The options that take no value. Any other does.
 const SWITCHES: [&str; 22] = [

@@ -4,9 +4,9 @@ use super::install::Install;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use crate::shared::yaml_slips;
-use model::slip::{Mistake, Slip, Slips};
-use reading::source::{Content, role_of};
-use reading::yaml;
+use kraftlint_model::slip::{Mistake, Slip, Slips};
+use kraftlint_reading::source::{Content, role_of};
+use kraftlint_reading::yaml;
 
 /// Another program fills in a text with one of these, before Helm reads it.
 const TAGS: [&str; 5] = ["{{", "{%", "${", "%{", "<%"];

@@ -3,9 +3,9 @@
 use crate::shared::prelude::*;
 use crate::shared::references::without_references;
 use crate::shared::value::Value;
-use knowledge::schema::Type;
-use reading::source::Content;
-use reading::{jinja, yaml};
+use kraftlint_knowledge::schema::Type;
+use kraftlint_reading::source::Content;
+use kraftlint_reading::{jinja, yaml};
 
 /// Lists that `--set` makes are not longer.
 const MAX_INDEX: usize = 256;

@@ -7,9 +7,9 @@ use super::resource::{Found, Named, overrides};
 use super::topics;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::image;
-use model::Operator;
-use reading::text::HOLE;
+use kraftlint_knowledge::image;
+use kraftlint_model::Operator;
+use kraftlint_reading::text::HOLE;
 
 /// The annotation with the id of the first pod. Clusters that span several regions need it.
 const OFFSET: &str = "platform.confluent.io/broker-id-offset";

@@ -2,7 +2,7 @@
 
 use super::resource::Found;
 use crate::shared::prelude::*;
-use model::{Member, Operator};
+use kraftlint_model::{Member, Operator};
 
 /// The nodes that run, by the name of their cluster. There are none without an earlier revision.
 pub(super) struct Running<'m>(HashMap<&'m str, Vec<(&'m Node, &'m Member)>>);

@@ -5,8 +5,8 @@ use super::super::substitution::is_plain;
 use super::resource::{Found, Named};
 use super::strimzi_pools::Pools;
 use crate::shared::prelude::*;
-use knowledge::strimzi::CLUSTER_LABEL;
-use model::strimzi_details::{LostPool, Omission};
+use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
+use kraftlint_model::strimzi_details::{LostPool, Omission};
 
 /// For each cluster, the pools without a label that have it as the only cluster in their file, their folder or the folder above.
 pub(super) fn unlabelled<'r, 'm>(

@@ -6,14 +6,14 @@ use super::super::substitution;
 use super::resource::Found;
 use crate::platform::copies;
 use crate::shared::prelude::*;
-use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use knowledge::kafka::version::Named;
-use model::{
+use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::version::Named;
+use kraftlint_model::{
     Endpoint, EndpointKind, Evidence, Instance, Member, Networking, ObjectName, Operator, Phase, Witness,
     Workload,
 };
-use reading::budget::{Limit, beyond};
-use reading::text::HOLE;
+use kraftlint_reading::budget::{Limit, beyond};
+use kraftlint_reading::text::HOLE;
 
 /// A larger pool gets one node, which stands for all of its pods.
 pub(super) const MAX_PODS: u32 = 256;
@@ -161,7 +161,7 @@ impl<'m> Members<'m> {
                 settings: pod.settings.all,
                 incomplete: pod.incomplete,
                 for_scripts: pod.heap.iter().map(heap_options).collect(),
-                stack: model::Stack::Container,
+                stack: kraftlint_model::Stack::Container,
                 ..Node::new(&name, anchor.span(), group.folder, option.unwrap_or(versions))
             };
 

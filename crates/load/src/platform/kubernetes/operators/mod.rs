@@ -19,8 +19,8 @@ use super::applied::without_kustomize::OtherAppliers;
 use super::groups::Group;
 use super::objects::Object;
 use crate::shared::prelude::*;
+use kraftlint_model::DeploymentRef;
 use members::Members;
-use model::DeploymentRef;
 use resource::Found;
 
 /// Adds the nodes, topics and clients of all resources. Each group comes with its deployment.

@@ -9,12 +9,12 @@ use crate::shared::prelude::*;
 use crate::shared::program::by_kind;
 use crate::shared::references::without_references;
 use crate::shared::value::{MISSING, Value};
-use knowledge::kafka::catalog::Scope;
-use knowledge::neighbour::clients::ClientSetting;
-use knowledge::neighbour::topic_keys::topic_of_connector;
-use knowledge::strimzi::CLUSTER_LABEL;
-use model::{ClientKind, Instance, Networking, Phase, Workload};
-use reading::jinja;
+use kraftlint_knowledge::kafka::catalog::Scope;
+use kraftlint_knowledge::neighbour::clients::ClientSetting;
+use kraftlint_knowledge::neighbour::topic_keys::topic_of_connector;
+use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
+use kraftlint_model::{ClientKind, Instance, Networking, Phase, Workload};
+use kraftlint_reading::jinja;
 
 const PRODUCER: &[Scope] = &[Scope::Producer];
 const CONSUMER: &[Scope] = &[Scope::Consumer];

@@ -6,7 +6,7 @@ use super::super::objects::Object;
 use super::super::substitution;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::DeploymentRef;
+use kraftlint_model::DeploymentRef;
 
 pub(super) struct Found<'m> {
     pub(super) at: DeploymentRef,

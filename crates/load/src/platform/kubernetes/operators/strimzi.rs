@@ -10,10 +10,10 @@ use super::kinds;
 use super::resource::settings;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::schema;
-use knowledge::strimzi::CLUSTER_LABEL;
-use model::strimzi_details::StrimziDetails;
-use model::{
+use kraftlint_knowledge::schema;
+use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
+use kraftlint_model::strimzi_details::StrimziDetails;
+use kraftlint_model::{
     Pool, Strimzi, StrimziCluster, StrimziConnector, StrimziListener, StrimziMirror, StrimziWorker,
     TopicOrUser,
 };

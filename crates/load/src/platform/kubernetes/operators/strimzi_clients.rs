@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::super::objects::Objects;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::{Resource, StrimziClient, StrimziCluster};
+use kraftlint_model::{Resource, StrimziClient, StrimziCluster};
 
 /// How the name of the Service for the internal listeners ends.
 const SERVICE: &str = "-kafka-bootstrap";

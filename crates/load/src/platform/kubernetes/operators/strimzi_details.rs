@@ -3,7 +3,9 @@
 use super::resource::Found;
 use super::strimzi_pools::Pools;
 use crate::shared::value::Value;
-use model::strimzi_details::{BrokerEntry, ListenerHosts, StorageField, StorageGap, StrimziDetails};
+use kraftlint_model::strimzi_details::{
+    BrokerEntry, ListenerHosts, StorageField, StorageGap, StrimziDetails,
+};
 
 pub(super) fn read(cluster: &Found<'_>, pools: &Pools<'_, '_>) -> StrimziDetails {
     let mut details = StrimziDetails::default();

@@ -15,10 +15,10 @@ use super::strimzi_pools::{self, Pools, label};
 use super::topics;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::strimzi::Release;
-use model::strimzi_details::StrimziDetails;
-use model::{Operator, Platform, Pool, StrimziCluster};
-use reading::text::HOLE;
+use kraftlint_knowledge::strimzi::Release;
+use kraftlint_model::strimzi_details::StrimziDetails;
+use kraftlint_model::{Operator, Platform, Pool, StrimziCluster};
+use kraftlint_reading::text::HOLE;
 
 const CONTROL_PLANE: &str = "CONTROLPLANE-9090";
 const REPLICATION: &str = "REPLICATION-9091";
@@ -356,7 +356,7 @@ fn encrypt(listener: &str, asks_for_certificate: bool, settings: &mut Settings) 
 
 fn directories(place: &Place<'_>, settings: &mut Settings) {
     let Some(storage) = &place.pool.storage else { return settings.make_unknown("log.dirs") };
-    let folder = |volume: &model::PoolVolume| {
+    let folder = |volume: &kraftlint_model::PoolVolume| {
         let number = volume.id.map(|id| format!("-{id}")).unwrap_or_default();
         format!("/var/lib/kafka/data{number}/kafka-log{}", place.id)
     };
@@ -365,6 +365,6 @@ fn directories(place: &Place<'_>, settings: &mut Settings) {
 
 /// The releases that the `version` of a Kafka resource stands for.
 fn releases_named(version: &str) -> VersionSet {
-    let newer = knowledge::kafka::newer::NewerRelease::parse(version);
+    let newer = kraftlint_knowledge::kafka::newer::NewerRelease::parse(version);
     newer.map_or_else(|| VersionSet::parse(version), |newer| newer.judged_as.into())
 }

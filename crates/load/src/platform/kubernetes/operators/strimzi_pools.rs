@@ -10,8 +10,8 @@ use super::resource::{Found, Named};
 use super::strimzi::Resource;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::strimzi::CLUSTER_LABEL;
-use model::Pool;
+use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
+use kraftlint_model::Pool;
 
 /// The pools of one cluster, each with its resource.
 #[derive(Default, Clone)]

@@ -3,8 +3,8 @@
 use super::super::fixed;
 use super::resource::{Found, settings};
 use crate::shared::prelude::*;
-use knowledge::strimzi::CLUSTER_LABEL;
-use model::{ObjectName, Operator, Topic, TopicResource};
+use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
+use kraftlint_model::{ObjectName, Operator, Topic, TopicResource};
 
 /// Adds one. `owner` is the first node of its cluster, if that is in the files.
 pub(super) fn add(found: &Found<'_>, operator: Operator, owner: Option<NodeRef>, model: &mut Model) {

@@ -11,9 +11,9 @@ use super::values::{self, Values};
 use super::{capabilities, copy, documents, random};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::{Variant, VariantKind};
-use reading::source::render::{Call, Job};
-use reading::text::HOLE;
+use kraftlint_model::{Variant, VariantKind};
+use kraftlint_reading::source::render::{Call, Job};
+use kraftlint_reading::text::HOLE;
 
 /// Helm's own choice.
 const NAMESPACE: &str = "default";

@@ -1,7 +1,7 @@
 //! Hands the jobs to the tools, within the budget of a run.
 
 use super::copy::{MIB, weight};
-use reading::source::render::{Job, Renderer};
+use kraftlint_reading::source::render::{Job, Renderer};
 
 /// All copies of one run together may be this large.
 const MOST_COPIED: usize = 2000 * MIB;
@@ -80,7 +80,7 @@ impl<'r> Tools<'r> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use reading::source::render::Call;
+    use kraftlint_reading::source::render::Call;
     use std::sync::atomic::{AtomicUsize, Ordering};
 
     /// Prints a number of bytes for each job, and notes the most jobs that it got at once.

@@ -6,8 +6,8 @@ use super::package::Package;
 use super::template;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::helm::is_typo;
-use model::MisspeltValue;
+use kraftlint_knowledge::helm::is_typo;
+use kraftlint_model::MisspeltValue;
 
 /// A key is compared with at most this many others.
 const MOST_COMPARED: usize = 256;

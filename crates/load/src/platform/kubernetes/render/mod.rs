@@ -30,7 +30,7 @@ use super::kustomize::Overlays;
 use super::objects::{Made, Objects};
 use crate::shared::directives::directives;
 use crate::shared::prelude::*;
-use model::{ChartNotes, Form, Unread, Variant};
+use kraftlint_model::{ChartNotes, Form, Unread, Variant};
 
 /// What rendering leaves for the list of unread input.
 #[derive(Default)]

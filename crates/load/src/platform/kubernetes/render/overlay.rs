@@ -10,8 +10,8 @@ use super::{Rendered, documents};
 use crate::shared::prelude::*;
 use crate::shared::signs;
 use crate::shared::value::Value;
-use model::{Variant, VariantKind};
-use reading::source::native;
+use kraftlint_model::{Variant, VariantKind};
+use kraftlint_reading::source::native;
 
 /// The annotation in which Kustomize names the file of an object.
 const ORIGIN: &str = "config.kubernetes.io/origin";

@@ -14,7 +14,7 @@ use super::plain_yaml;
 use super::trace_overlay::{Kustomization, embedded};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use reading::source::render::{Call, Job};
+use kraftlint_reading::source::render::{Call, Job};
 
 /// An overlay may include this many kustomizations, also the same one several times.
 const MOST_KUSTOMIZATIONS: usize = 1000;

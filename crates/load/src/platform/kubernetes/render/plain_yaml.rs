@@ -6,8 +6,8 @@ use serde_json::Value as Json;
 
 use crate::shared::prelude::*;
 use crate::shared::yaml_fields;
-use knowledge::schema::{self, Type};
-use reading::yaml::{Kind, NodeId, Plain, Problem};
+use kraftlint_knowledge::schema::{self, Type};
+use kraftlint_reading::yaml::{Kind, NodeId, Plain, Problem};
 
 /// Why Kustomize may read a file in another way than we do, as the rest of a sentence about the file.
 pub(super) fn doubt(tree: &Tree) -> Option<&'static str> {

@@ -2,9 +2,9 @@
 
 use crate::shared::prelude::*;
 use crate::shared::yaml_fields;
-use reading::source::Content;
-use reading::text::HOLE;
-use reading::yaml::{self, Kind};
+use kraftlint_reading::source::Content;
+use kraftlint_reading::text::HOLE;
+use kraftlint_reading::yaml::{self, Kind};
 
 /// The functions of templates whose result is another one each time.
 pub(super) const FUNCTIONS: [&str; 14] = [

@@ -9,8 +9,8 @@ use super::package::open;
 use super::values;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::schema::Type;
-use model::applied::ReleaseName;
+use kraftlint_knowledge::schema::Type;
+use kraftlint_model::applied::ReleaseName;
 
 /// The folders of a chart whose YAML files are not values.
 const NOT_VALUES: [&str; 4] = ["templates", "charts", "crds", "tests"];

@@ -2,7 +2,7 @@
 
 use super::values::Values;
 use crate::shared::prelude::*;
-use reading::text::Encoding;
+use kraftlint_reading::text::Encoding;
 
 /// Includes that are nested deeper are not followed.
 const MAX_DEPTH: usize = 4;

@@ -8,7 +8,7 @@ use super::trace_helper;
 use super::values::{Leaf, Values};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use reading::source::render::Origin;
+use kraftlint_reading::source::render::Origin;
 
 /// The most pairs of a line and a block that are compared for one document.
 const MOST_PAIRS: usize = 1 << 20;

@@ -3,7 +3,7 @@
 use super::template::{Definitions, Part};
 use super::values::Values;
 use crate::shared::prelude::*;
-use reading::source::render::Origin;
+use kraftlint_reading::source::render::Origin;
 
 /// No more helpers are followed for one action.
 const MOST_HELPERS: usize = 8;

@@ -6,9 +6,9 @@ use super::super::objects::Object;
 use super::template;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use reading::source::Content;
-use reading::source::render::Origin;
-use reading::yaml;
+use kraftlint_reading::source::Content;
+use kraftlint_reading::source::render::Origin;
+use kraftlint_reading::yaml;
 use regex::Regex;
 
 pub(super) struct Kustomization {

@@ -5,8 +5,8 @@ use serde_json::Value as Json;
 use super::plain_yaml;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::schema::Type;
-use reading::text::HOLE;
+use kraftlint_knowledge::schema::Type;
+use kraftlint_reading::text::HOLE;
 
 /// With more equal values than this, none is looked for.
 const MOST_EQUAL: usize = 256;

@@ -1,7 +1,7 @@
 //! Recognises the parts of an address by their form. Each of them may be a variable.
 
-use knowledge::kafka::address;
-use reading::text::HOLE;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::text::HOLE;
 
 /// The text before the first `://`, and the text after it. Oracle's driver has no slashes after its scheme.
 pub(super) fn after_scheme(text: &str) -> Option<(&str, &str)> {

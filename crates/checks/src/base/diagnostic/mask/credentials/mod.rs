@@ -14,7 +14,7 @@ use forms::{
     after_scheme, first_name, has_port, is_digest, is_host_char, is_id, is_port, is_variable, split_at_colon,
     starts_with_host, starts_with_port,
 };
-use knowledge::secret::is_reference;
+use kraftlint_knowledge::secret::is_reference;
 
 /// After one of these and a colon, `name@domain` is a principal or an email address.
 const KINDS_OF_NAMES: [&str; 6] = ["User", "Group", "RULE", "email", "mailto", "serviceAccount"];

@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use super::places;
 use super::words::{Pattern, Word, separator};
 use crate::base::diagnostic::mask::harmless::{Trust, is_ordinary, trust};
-use reading::hash::HashSet;
+use kraftlint_reading::hash::HashSet;
 
 /// An id of Kafka, or a UUID.
 static ID: LazyLock<Pattern> =

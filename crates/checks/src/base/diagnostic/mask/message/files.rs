@@ -7,9 +7,8 @@ use super::vocabulary;
 use super::words::{self, Pattern, runs};
 use crate::base::diagnostic::mask::harmless::is_ordinary;
 use crate::base::diagnostic::mask::{is_configuration, merge, of_file, secrets, touching, unknown};
-use reading::hash::HashSet;
-use reading::source::FileEncoding;
-use reading::source::{File, FileId, Sources, path, stand_in};
+use kraftlint_reading::hash::HashSet;
+use kraftlint_reading::source::{File, FileEncoding, FileId, Sources, path, stand_in};
 
 /// Shorter words and numbers are in any message.
 const SHORTEST_SECRET: usize = 3;

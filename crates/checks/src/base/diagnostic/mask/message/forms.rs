@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use super::words::{Pattern, Word};
 use crate::base::diagnostic::mask::harmless::{is_ordinary, is_setting};
-use knowledge::secret::is_secret_key;
+use kraftlint_knowledge::secret::is_secret_key;
 
 fn whole(forms: &[&str]) -> Pattern {
     Pattern::new(&format!("^(?:{})$", forms.join("|")))

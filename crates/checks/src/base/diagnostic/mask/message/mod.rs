@@ -12,7 +12,7 @@ mod places;
 mod vocabulary;
 mod words;
 
-use reading::source::{FileId, Sources};
+use kraftlint_reading::source::{FileId, Sources};
 
 use super::HIDDEN;
 use super::harmless::is_ordinary;

@@ -7,7 +7,7 @@ use super::words::{self, Pattern, QUOTES, Word, separator};
 use super::{forms, vocabulary};
 use crate::base::diagnostic::mask::harmless::{Trust, trust};
 use crate::base::diagnostic::mask::{HIDDEN, credentials, merge};
-use knowledge::secret::{is_reference, is_secret_key};
+use kraftlint_knowledge::secret::{is_reference, is_secret_key};
 
 /// The group of each is the secret. A message may be cut, so its end also closes a quote.
 static SENTENCES: LazyLock<[Pattern; 2]> = LazyLock::new(|| {

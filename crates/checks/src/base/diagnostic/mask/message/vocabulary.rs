@@ -5,7 +5,7 @@
 
 use std::sync::LazyLock;
 
-use reading::hash::HashSet;
+use kraftlint_reading::hash::HashSet;
 
 use super::words;
 

@@ -7,9 +7,9 @@ use super::words::refused;
 use crate::base::english::count;
 use crate::base::platform::bitnami_release::key;
 use crate::base::prelude::*;
-use knowledge::bitnami_chart::Version;
-use knowledge::schema;
-use model::{BitnamiRelease, ChartValue};
+use kraftlint_knowledge::bitnami_chart::Version;
+use kraftlint_knowledge::schema;
+use kraftlint_model::{BitnamiRelease, ChartValue};
 
 /// What each version that the release may get refuses.
 pub(super) fn finding(release: &BitnamiRelease) -> Option<Finding> {

@@ -6,8 +6,8 @@ use crate::base::lookups::cost;
 use crate::base::platform::bitnami_release::key;
 use crate::base::prelude::*;
 use crate::rules::platform::kubernetes::charts::{dotted, typo};
-use knowledge::bitnami_chart::{self, Instead, Version};
-use model::{ChartValue, Lack};
+use kraftlint_knowledge::bitnami_chart::{self, Instead, Version};
+use kraftlint_model::{ChartValue, Lack};
 
 /// The keys below a role that give its pods settings of Kafka.
 const FOR_SETTINGS: [&str; 6] = [

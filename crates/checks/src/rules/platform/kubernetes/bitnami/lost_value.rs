@@ -2,8 +2,8 @@
 
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
-use knowledge::bitnami_chart;
-use model::{BitnamiRelease, ChartValue};
+use kraftlint_knowledge::bitnami_chart;
+use kraftlint_model::{BitnamiRelease, ChartValue};
 
 /// The keys that have settings of Kafka, as lines or as a mapping.
 const WITH_SETTINGS: [&str; 5] =

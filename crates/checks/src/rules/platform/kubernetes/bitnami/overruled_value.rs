@@ -6,9 +6,9 @@ use super::words::chart;
 use crate::base::lookups::{cost, heap_size};
 use crate::base::platform::bitnami_release::key;
 use crate::base::prelude::*;
-use knowledge::bitnami_chart::{self, Version};
-use knowledge::image::bitnami_scripts::Scripts;
-use model::BitnamiRelease;
+use kraftlint_knowledge::bitnami_chart::{self, Version};
+use kraftlint_knowledge::image::bitnami_scripts::Scripts;
+use kraftlint_model::BitnamiRelease;
 
 /// The first version that tells the image not to use KRaft.
 const PASSES_MODE_ON: Version = Version(22, 1, 1);

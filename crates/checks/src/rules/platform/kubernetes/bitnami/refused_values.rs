@@ -6,8 +6,8 @@ use super::external_access;
 use super::words::refused;
 use crate::base::platform::bitnami_release::key;
 use crate::base::prelude::*;
-use knowledge::bitnami_chart::Version;
-use model::BitnamiRelease;
+use kraftlint_knowledge::bitnami_chart::Version;
+use kraftlint_model::BitnamiRelease;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();

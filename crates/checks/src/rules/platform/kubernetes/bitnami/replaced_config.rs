@@ -2,7 +2,7 @@
 
 use crate::base::platform::bitnami_release::{key, release_of};
 use crate::base::prelude::*;
-use knowledge::bitnami_chart;
+use kraftlint_knowledge::bitnami_chart;
 
 /// Names that value, so that nobody adds the lost settings one by one.
 pub(crate) fn explain(cx: &Context<'_>, found: &mut [Finding]) {

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use model::{BitnamiRelease, Lack};
+use kraftlint_model::{BitnamiRelease, Lack};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let finished = &cx.model.finished.charts;

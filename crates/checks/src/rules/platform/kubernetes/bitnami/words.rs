@@ -1,7 +1,7 @@
 //! How findings name a release of the chart, and what it refuses.
 
 use crate::base::prelude::*;
-use model::{BitnamiRelease, ChartValue};
+use kraftlint_model::{BitnamiRelease, ChartValue};
 
 /// `version 31.4 of Bitnami's chart`
 pub(super) fn chart(release: &BitnamiRelease) -> String {

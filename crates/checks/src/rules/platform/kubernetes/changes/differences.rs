@@ -4,8 +4,8 @@ use std::cmp::Ordering;
 
 use crate::base::prelude::*;
 use crate::base::wording::command;
-use model::{Field, ObjectName};
-use reading::size::Units;
+use kraftlint_model::{Field, ObjectName};
+use kraftlint_reading::size::Units;
 
 /// One change to an object.
 pub(super) struct Difference<'m> {

@@ -17,7 +17,7 @@ mod volume_removed;
 
 use crate::base::check::*;
 use crate::base::finding::Finding;
-use model::{Clusters, Model, Operator};
+use kraftlint_model::{Clusters, Model, Operator};
 
 pub(crate) const CHECKS: &[Check] = &[
     change(update_refused::check, &[KL966]),

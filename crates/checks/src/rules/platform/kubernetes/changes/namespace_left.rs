@@ -6,10 +6,10 @@ use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
 use crate::base::wording::old_disks;
 use crate::rules::changes::advice::NEW_CLUSTER;
-use model::TopicResource;
-use model::applied::Placed;
-use model::deployer::{self, Move};
-use model::storage::disks::Disk;
+use kraftlint_model::TopicResource;
+use kraftlint_model::applied::Placed;
+use kraftlint_model::deployer::{self, Move};
+use kraftlint_model::storage::disks::Disk;
 
 pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {
     for change in cx.clusters {

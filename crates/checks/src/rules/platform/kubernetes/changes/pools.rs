@@ -4,7 +4,7 @@ use super::differences::Difference;
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::advice::tools_before;
-use model::{Pool, StrimziCluster};
+use kraftlint_model::{Pool, StrimziCluster};
 
 pub(super) struct Pools<'m> {
     /// The first node of the cluster.

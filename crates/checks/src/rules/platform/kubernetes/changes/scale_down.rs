@@ -7,8 +7,8 @@ use super::differences::{Difference, kubectl, report};
 use super::pools::{self, Pools, controllers};
 use crate::base::prelude::*;
 use crate::base::wording::command::explained;
-use knowledge::strimzi::Release;
-use model::Pool;
+use kraftlint_knowledge::strimzi::Release;
+use kraftlint_model::Pool;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     for pools in pools::of(cx).filter(|pools| pools.has_data) {

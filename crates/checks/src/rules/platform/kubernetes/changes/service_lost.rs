@@ -1,8 +1,8 @@
 //! KL972: a client still asks a Service that no longer leads to a broker at that port.
 
 use crate::base::prelude::*;
-use model::Service;
-use model::connections::{self, Route};
+use kraftlint_model::Service;
+use kraftlint_model::connections::{self, Route};
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let (had, has) = (services(&cx.before.model, cx.earlier()), services(cx.model, cx.later()));

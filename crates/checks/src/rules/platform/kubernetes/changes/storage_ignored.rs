@@ -7,7 +7,7 @@ use std::cmp::Ordering;
 use super::differences::{Difference, growth, in_fields, report};
 use super::pools::{self, Pools};
 use crate::base::prelude::*;
-use model::{Pool, PoolStorage};
+use kraftlint_model::{Pool, PoolStorage};
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     for pools in pools::of(cx) {

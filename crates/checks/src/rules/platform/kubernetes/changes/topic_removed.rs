@@ -6,7 +6,7 @@ use super::differences::{Difference, report};
 use super::topics::{self, TopicChange};
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
-use model::{Operator, TopicResource};
+use kraftlint_model::{Operator, TopicResource};
 
 const SECOND_TOPIC: &str = "add a second KafkaTopic, move the producers, and remove the old one when the \
                             consumers have read it.";

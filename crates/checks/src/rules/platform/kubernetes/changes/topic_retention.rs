@@ -5,7 +5,7 @@ use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
 use crate::rules::changes::retention_lowered::{LIMITS, Limit, lost_by_policy};
 use crate::rules::changes::values::Number;
-use model::TopicResource;
+use kraftlint_model::TopicResource;
 
 const POLICY: &str = "cleanup.policy";
 

@@ -3,7 +3,7 @@
 use crate::base::changes::view::Pair;
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
-use model::TopicResource;
+use kraftlint_model::TopicResource;
 
 /// A resource of the earlier files whose topic an operator manages.
 pub(super) struct TopicChange<'m> {

@@ -12,8 +12,8 @@ use crate::base::wording::command::{explained, object_name};
 use crate::base::wording::generated::{Part, input_of};
 use crate::rules::changes::advice::NEW_CLUSTER;
 use crate::rules::changes::save_data::before_deleting_pods;
-use model::storage::disks::{DataDir, Disk};
-use model::{ClaimTemplate, FixedSpec};
+use kraftlint_model::storage::disks::{DataDir, Disk};
+use kraftlint_model::{ClaimTemplate, FixedSpec};
 
 const TEMPLATES: &str = "volumeClaimTemplates";
 

@@ -9,7 +9,7 @@ use super::storage_ignored::forbidden;
 use crate::base::prelude::*;
 use crate::base::wording::command::{explained, object_name};
 use crate::rules::changes::advice::NEW_CLUSTER;
-use model::{Pool, PoolStorage, PoolVolume};
+use kraftlint_model::{Pool, PoolStorage, PoolVolume};
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     for pools in pools::of(cx).filter(|pools| pools.has_data) {

@@ -4,8 +4,8 @@
 
 use super::resources::clusters;
 use crate::base::prelude::*;
-use model::strimzi_details::ListenerHosts;
-use model::{StrimziCluster, StrimziListener};
+use kraftlint_model::strimzi_details::ListenerHosts;
+use kraftlint_model::{StrimziCluster, StrimziListener};
 
 pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for cluster in clusters(cx) {

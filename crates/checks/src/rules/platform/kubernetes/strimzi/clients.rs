@@ -5,8 +5,8 @@
 use super::resources::clusters;
 use crate::base::platform::kubernetes::service_names::is_defined;
 use crate::base::prelude::*;
-use model::connections::Place;
-use model::{Resource, StrimziClient, StrimziCluster, StrimziListener};
+use kraftlint_model::connections::Place;
+use kraftlint_model::{Resource, StrimziClient, StrimziCluster, StrimziListener};
 
 /// The port over which the brokers talk to each other.
 const REPLICATION: u16 = 9091;

@@ -7,8 +7,8 @@ use crate::base::advice::fewer_replicas::for_brokers;
 use crate::base::faults::temporary_data::Purpose;
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
-use knowledge::version_number;
-use model::{Pool, StrimziCluster, StrimziWorker, TopicOrUser};
+use kraftlint_knowledge::version_number;
+use kraftlint_model::{Pool, StrimziCluster, StrimziWorker, TopicOrUser};
 
 /// Resources by the name of their cluster, alone and with their folder. Several environments often use the same name.
 struct ByCluster<'m, T>(HashMap<(&'m str, Option<&'m str>), Vec<&'m T>>);
@@ -68,7 +68,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         // `lost_pool` reports the pool that has the missing role.
         let mut lost = cluster.details.lost_pools.iter();
         let has_all_pools =
-            !lost.any(|pool| matches!(pool.omission, model::strimzi_details::Omission::Label));
+            !lost.any(|pool| matches!(pool.omission, kraftlint_model::strimzi_details::Omission::Label));
         if has_all_pools {
             found.extend(without_role(cluster, pools));
         }

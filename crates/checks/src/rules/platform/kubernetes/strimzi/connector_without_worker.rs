@@ -4,7 +4,7 @@
 
 use super::resources::{all, clusters};
 use crate::base::prelude::*;
-use model::StrimziWorker;
+use kraftlint_model::StrimziWorker;
 
 const ANNOTATION: &str = "strimzi.io/use-connector-resources";
 

@@ -5,8 +5,8 @@
 use super::broker_entries::{brokers, describe, hosts_of, needs_hosts};
 use super::resources::clusters;
 use crate::base::prelude::*;
-use knowledge::neighbour::variables::bare;
-use model::{StrimziCluster, StrimziListener};
+use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_model::{StrimziCluster, StrimziListener};
 
 const WITH_HOST: &[&str] = &["route", "ingress", "tlsroute"];
 

@@ -1,7 +1,7 @@
 //! The resources of Strimzi in all deployments.
 
 use crate::base::context::Context;
-use model::{Strimzi, StrimziCluster};
+use kraftlint_model::{Strimzi, StrimziCluster};
 
 /// The resources of one kind in all deployments.
 pub(super) fn all<'m, T: 'm>(

@@ -6,8 +6,8 @@ use std::cmp::Reverse;
 
 use super::resources::all;
 use crate::base::prelude::*;
-use knowledge::kafka::placeholder;
-use model::StrimziWorker;
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_model::StrimziWorker;
 
 /// The group of a resource that names none.
 const DEFAULT: &str = "connect-cluster";

@@ -2,8 +2,8 @@
 
 use super::resources::{all, clusters};
 use crate::base::prelude::*;
-use knowledge::kafka::placeholder;
-use model::{StrimziCluster, TopicOrUser};
+use kraftlint_knowledge::kafka::placeholder;
+use kraftlint_model::{StrimziCluster, TopicOrUser};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let names: HashSet<&str> = clusters(cx).map(|cluster| cluster.name.as_str()).collect();

@@ -2,7 +2,7 @@
 
 use super::resources::all;
 use crate::base::prelude::*;
-use model::StrimziMirror;
+use kraftlint_model::StrimziMirror;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(all(cx, |strimzi| &strimzi.mirrors).filter(|mirror| mirror.is_final).filter_map(finding));

@@ -3,8 +3,8 @@
 use super::resources::clusters;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
-use knowledge::strimzi::Release;
-use model::StrimziCluster;
+use kraftlint_knowledge::strimzi::Release;
+use kraftlint_model::StrimziCluster;
 
 /// The Kafka that a cluster is to run.
 struct Wanted<'m> {

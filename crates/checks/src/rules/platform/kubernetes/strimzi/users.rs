@@ -4,7 +4,7 @@
 
 use super::resources::{all, clusters};
 use crate::base::prelude::*;
-use model::{StrimziCluster, StrimziListener};
+use kraftlint_model::{StrimziCluster, StrimziListener};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for cluster in clusters(cx) {

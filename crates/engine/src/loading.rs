@@ -1,10 +1,10 @@
-//! Re-exports the types of the model, and provides [`load()`], which builds the model from files and settings.
+//! Passes the settings on to the loader, which builds the model.
 
 use crate::declared::Declared;
-use checks::settings::Settings;
-use reading::source::Files;
-
-pub use model::*;
+use kraftlint_checks::settings::Settings;
+use kraftlint_model::Loaded;
+use kraftlint_model::change::Side;
+use kraftlint_reading::source::Files;
 
 /// Reads everything below `roots` and builds the model.
 pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> Loaded {
@@ -13,17 +13,17 @@ pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> Loaded 
 
 /// The same for files that are applied on top of an `earlier` revision.
 pub(crate) fn load_since(
-    earlier: Option<change::Side<'_>>,
+    earlier: Option<Side<'_>>,
     files: &dyn Files,
     roots: &[String],
     settings: &Settings,
 ) -> Loaded {
     let Declared { clusters, projects, releases } = Declared::by(settings);
-    let mut compose = reading::compose::Options { projects, ..settings.compose.clone() };
+    let mut compose = kraftlint_reading::compose::Options { projects, ..settings.compose.clone() };
     compose.run.keeps_other_options = settings.run.is_for_plan;
     compose.run.is_compared = settings.run.is_compared;
     let history = &settings.run.history;
-    let options = ::load::Options {
+    let options = kraftlint_load::Options {
         top: local(settings),
         nested: &settings.run.folders.map(|folder| local(&folder.settings)),
         own_releases: if earlier.is_some() { &history.later_releases } else { &history.earlier_releases },
@@ -41,7 +41,7 @@ pub(crate) fn load_since(
         is_compared: settings.run.is_compared,
         is_strict: settings.with_nested().any(|own| own.strict),
     };
-    let mut loaded = ::load::load(files, roots, &options);
+    let mut loaded = kraftlint_load::load(files, roots, &options);
     // The comments that accept an edit of a script are part of the model. The checks disregard the others.
     if settings.disregards_comments {
         loaded.model.applied.searched.values_mut().for_each(|file| file.reviews.clear());
@@ -49,8 +49,8 @@ pub(crate) fn load_since(
     loaded
 }
 
-fn local(settings: &Settings) -> ::load::Local<'_> {
-    ::load::Local {
+fn local(settings: &Settings) -> kraftlint_load::Local<'_> {
+    kraftlint_load::Local {
         kafka_version: settings.kafka_version,
         images: &settings.images,
         dockerfiles: &settings.dockerfiles,
