@@ -68,7 +68,7 @@ pub mod report {
         Answer, Client, Cluster, Config, Connection, Evidence, Formation, Forms, FoundingCheck, MayFail,
         Node, Obstacle, Report, Setting, Status, Suppressed, Tolerance, Tool, Verdict,
     };
-    pub use kraftlint_model::file_note::FileNote;
+    pub use kraftlint_model::files::note::FileNote;
 }
 
 /// The findings of rules.

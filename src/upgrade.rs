@@ -14,7 +14,8 @@ use kraftlint_knowledge::kafka::catalog::{self, ChangeKind, DefaultValue, KeyCha
 use kraftlint_knowledge::kafka::cluster_id;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
 use kraftlint_knowledge::kafka::version::{Parts, VersionSet};
-use kraftlint_model::{Lookup, Model, homes};
+use kraftlint_model::files::config_scope;
+use kraftlint_model::{Lookup, Model};
 use kraftlint_reading::sort::Order as _;
 use kraftlint_reading::source::Files;
 
@@ -140,7 +141,7 @@ fn nodes(
     to: VersionSet,
 ) -> Vec<Node> {
     let starts: HashMap<&str, Option<bool>> = after.nodes().map(|n| (n.name.as_str(), n.starts)).collect();
-    let is_set = |node| settings.at(homes::of_node(&before.sources, node)).kafka_version.is_some();
+    let is_set = |node| settings.at(config_scope::of_node(&before.sources, node)).kafka_version.is_some();
     let told: HashMap<&str, bool> =
         model.nodes.iter().map(|n| (n.name.as_str(), is_set(n) || n.is_release_told())).collect();
     let all = before.nodes();
@@ -180,8 +181,9 @@ fn stored_ids(before: &Model, (report, after): (&Report, &Model), settings: &Set
     };
     let upgraded =
         after.nodes.iter().filter(|node| formatted.contains(node.name.as_str()) && !node.versions.meets(old));
-    let is_wanted =
-        |node: &&kraftlint_model::Node| settings.at(homes::of_node(&report.sources, node)).wants(Code::KL132);
+    let is_wanted = |node: &&kraftlint_model::Node| {
+        settings.at(config_scope::of_node(&report.sources, node)).wants(Code::KL132)
+    };
     upgraded.filter(is_wanted).filter_map(refusal).collect()
 }
 

@@ -14,7 +14,7 @@ use kraftlint_checks::Revision;
 use kraftlint_checks::diagnostic::{Diagnostic, Severity};
 use kraftlint_checks::nested::Owners;
 use kraftlint_checks::settings::{Detail, Settings};
-use kraftlint_model::homes;
+use kraftlint_model::files::config_scope;
 
 /// Enough digits of a commit's hash for the largest repositories.
 const HASH_DIGITS: usize = 12;
@@ -191,7 +191,8 @@ fn settings_of_nodes<'s>(
     let nodes = &cluster.nodes;
     let later = nodes.later().map(|node| (node, after));
     let all = later.chain(nodes.removed.iter().map(|node| (*node, before)));
-    let found =
-        Vec::from_iter(all.map(|(node, revision)| top.at(homes::of_node(&revision.report.sources, node))));
+    let found = Vec::from_iter(
+        all.map(|(node, revision)| top.at(config_scope::of_node(&revision.report.sources, node))),
+    );
     if found.is_empty() { vec![top] } else { found }
 }

@@ -9,7 +9,7 @@ use crate::invocation::{Invocation, Purpose, helps};
 use crate::names::ClusterNames;
 use kraftlint_checks::report::Report;
 use kraftlint_model::Model;
-use kraftlint_model::state::{Owner, SavedState};
+use kraftlint_model::snapshots::cluster_state::{Owner, SavedState};
 use kraftlint_reading::sort::distinct;
 use kraftlint_reading::source::{StateFolder, native};
 

@@ -13,8 +13,9 @@ use kraftlint_checks::diagnostic::{Code, Diagnostic, Edit, Fix, Safety, Severity
 use kraftlint_checks::report::Report;
 use kraftlint_checks::{Health, join_names};
 use kraftlint_engine::fixes::{self, Harm};
+use kraftlint_model::Model;
+use kraftlint_model::diff::effective;
 use kraftlint_model::mention::{marking, mention};
-use kraftlint_model::{Model, effective};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{Files, Filtered, Overlay, Sources, fs};
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
-use kraftlint_model::inputs::{Content, Parts};
+use kraftlint_model::diff::node_inputs::{Content, Parts};
 use kraftlint_model::{Model, Node, Process};
 use kraftlint_reading::compose::names_project;
 use kraftlint_reading::container::MountSource;

@@ -9,8 +9,9 @@ use crate::config::releases;
 use kraftlint_checks::Revision;
 use kraftlint_checks::settings::{History, Settings};
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_model::change::{ClusterChange, NodeChange, compare};
-use kraftlint_model::{Node, Witness, homes};
+use kraftlint_model::diff::change::{ClusterChange, NodeChange, compare};
+use kraftlint_model::files::config_scope;
+use kraftlint_model::{Node, Witness};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Files;
 
@@ -31,7 +32,7 @@ impl Input {
             let is_changed = changes_release(change);
             for NodeChange { before: old, after: new } in change.nodes.iter().copied() {
                 let Some(new) = new else { continue };
-                let settings = self.settings.at(homes::of_node(&after.report.sources, new));
+                let settings = self.settings.at(config_scope::of_node(&after.report.sources, new));
                 if settings.kafka_version.is_none() {
                     continue;
                 }
@@ -90,8 +91,8 @@ fn homes_if_named(revision: &Revision, node: &Node) -> Vec<String> {
     }
     let sources = &revision.report.sources;
     let of_container =
-        revision.model.process_of(node).into_iter().flat_map(|own| homes::of_file(sources, own.file));
-    homes::of_node(sources, node).chain(of_container).map(str::to_owned).collect()
+        revision.model.process_of(node).into_iter().flat_map(|own| config_scope::of_file(sources, own.file));
+    config_scope::of_node(sources, node).chain(of_container).map(str::to_owned).collect()
 }
 
 /// The tags of the user's own image may only look like releases. They probably do if the setting fits neither.

@@ -6,7 +6,7 @@ use crate::plan;
 use kraftlint_checks::Revision;
 use kraftlint_checks::rollout::has_data_at_stake;
 use kraftlint_checks::settings::Settings;
-use kraftlint_model::stage::ReplacedValues;
+use kraftlint_model::compose::stage::ReplacedValues;
 use kraftlint_reading::source::Files;
 
 /// Reads the earlier revision, and prepares `settings` for [`later`].

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use super::{Given, Known, node_files};
 use kraftlint_checks::path_base::PathBase;
-use kraftlint_model::{Deployment, Model, Process, homes};
+use kraftlint_model::files::config_scope;
+use kraftlint_model::{Deployment, Model, Process};
 use kraftlint_reading::source::{Files as _, Sources, path};
 
 /// Those of the files that were read that differ between the revisions.
@@ -52,7 +53,7 @@ impl<'m> Edits<'m> {
     fn touch(&self, deployment: &Deployment, process: &Process) -> bool {
         let of_project = deployment.files.iter().chain(&deployment.env_files);
         let mut places = Vec::from_iter(of_project.map(|file| self.sources.name(*file)));
-        places.extend(homes::of_process(self.sources, process));
+        places.extend(config_scope::of_process(self.sources, process));
         places.extend(process.mounts.iter().filter_map(|mount| mount.beside()));
         places.extend(build_folder(process));
 

@@ -3,7 +3,7 @@
 use super::{Views, plain};
 use kraftlint_checks::diagnostic::mask;
 use kraftlint_knowledge::kafka::catalog::{self, Scope, Type};
-use kraftlint_model::effective::{Change, Value};
+use kraftlint_model::diff::effective::{Change, Value};
 use kraftlint_reading::source::Sources;
 use kraftlint_reading::text::HOLE;
 

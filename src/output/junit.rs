@@ -115,7 +115,7 @@ mod tests {
     use super::super::Format;
     use super::super::tests::{render, two_hosts};
     use super::*;
-    use kraftlint_model::file_note::FileNote;
+    use kraftlint_model::files::note::FileNote;
 
     fn read(path: &str) -> FileNote {
         FileNote { path: path.to_owned(), used: true, what: "server properties".to_owned() }

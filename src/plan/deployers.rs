@@ -6,8 +6,8 @@ use super::difference::Difference;
 use super::parts::Comparison;
 use super::reviews::Reviews;
 use super::side::Snapshot;
-use kraftlint_model::applied::{DEPLOYING_COMMANDS, DEPLOYING_VARIABLES};
-use kraftlint_model::inputs::Content;
+use kraftlint_model::diff::node_inputs::Content;
+use kraftlint_model::kubernetes::applied::{DEPLOYING_COMMANDS, DEPLOYING_VARIABLES};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::text::Text;
 

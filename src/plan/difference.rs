@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::subject::Subject;
 use kraftlint_reading::source::{Sources, Span};
 
 /// A setting, a variable or a part of the container that differs.

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 use super::difference::Place;
-use kraftlint_model::inputs::{Content, File};
+use kraftlint_model::diff::node_inputs::{Content, File};
 use kraftlint_reading::sort::Order as _;
 use kraftlint_reading::source::{FileEncoding, Sources, Span, path};
 use kraftlint_reading::text::Text;

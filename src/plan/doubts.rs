@@ -11,10 +11,11 @@ use super::parts::Comparison;
 use super::side::{Side, Snapshot};
 use kraftlint_checks::diagnostic::{Code, Severity, mask};
 use kraftlint_knowledge::kafka::setting::Origin;
-use kraftlint_model::change::ClusterChange;
-use kraftlint_model::inputs::File;
-use kraftlint_model::subject::Subject;
-use kraftlint_model::{Model, Tool, deployer};
+use kraftlint_model::diff::change::ClusterChange;
+use kraftlint_model::diff::node_inputs::File;
+use kraftlint_model::diff::subject::Subject;
+use kraftlint_model::kubernetes::deployer;
+use kraftlint_model::{Model, Tool};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Role, role_of};
 

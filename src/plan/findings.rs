@@ -9,7 +9,7 @@ use kraftlint_checks::Revision;
 use kraftlint_checks::diagnostic::{Diagnostic, Severity};
 use kraftlint_checks::report::Report;
 use kraftlint_model::ClusterRef;
-use kraftlint_model::change::ClusterChange;
+use kraftlint_model::diff::change::ClusterChange;
 use kraftlint_reading::sort::Order as _;
 
 /// The findings of one cluster, the most severe first.

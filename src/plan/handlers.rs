@@ -6,8 +6,8 @@ use super::difference::{Difference, Kind, Place};
 use super::pair::Pair;
 use super::side::Side;
 use kraftlint_checks::join_names;
-use kraftlint_model::handlers::Outcome;
-use kraftlint_model::subject::{Route, Subject};
+use kraftlint_model::diff::ansible_handlers::Outcome;
+use kraftlint_model::diff::subject::{Route, Subject};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::Span;
 

@@ -39,7 +39,7 @@ use kraftlint_checks::diagnostic::{Diagnostic, Severity};
 use kraftlint_checks::report::Report;
 use kraftlint_checks::rollout::{Comparable, Transition};
 use kraftlint_checks::{Revision, join_names};
-use kraftlint_model::change::ClusterChange;
+use kraftlint_model::diff::change::ClusterChange;
 use kraftlint_model::mention::marking;
 use kraftlint_reading::hash::HashSet;
 use nodes::Nodes;

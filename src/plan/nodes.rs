@@ -10,7 +10,7 @@ use super::side::Snapshot;
 use super::{container, doubts, inputs, meaning, settings};
 use kraftlint_checks::join_names;
 use kraftlint_checks::rollout::Applying;
-use kraftlint_model::change::ClusterChange;
+use kraftlint_model::diff::change::ClusterChange;
 use kraftlint_model::mention::mention;
 use kraftlint_model::{Node, NodeRef};
 use kraftlint_reading::hash::HashMap;

@@ -11,9 +11,9 @@ use kraftlint_checks::diagnostic::mask;
 use kraftlint_checks::join_names;
 use kraftlint_checks::rollout::{Applying, Update};
 use kraftlint_knowledge::kafka::setting::Origin;
-use kraftlint_model::effective::Value;
-use kraftlint_model::inputs::Takes;
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::effective::Value;
+use kraftlint_model::diff::node_inputs::Takes;
+use kraftlint_model::diff::subject::Subject;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::HOLE;
 

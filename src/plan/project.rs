@@ -2,9 +2,9 @@
 
 use super::difference::Kind;
 use super::pair::Pair;
-use kraftlint_model::effective::Value;
-use kraftlint_model::project_name::ProjectName;
-use kraftlint_model::subject::Subject;
+use kraftlint_model::compose::project_name::ProjectName;
+use kraftlint_model::diff::effective::Value;
+use kraftlint_model::diff::subject::Subject;
 
 const PROJECT: &str = "the Compose project's name may change, in which case a node may start without its data; \
                        check the name with `docker compose ls` on each host";

@@ -5,7 +5,7 @@
 use std::ops::RangeInclusive;
 
 use super::side::Snapshot;
-use kraftlint_model::unfollowed::Review;
+use kraftlint_model::diff::unfollowed_lines::Review;
 use kraftlint_reading::comments::directive;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Sources;

@@ -10,8 +10,8 @@ use crate::upgrade::{NewDefault, new_defaults};
 use kraftlint_knowledge::kafka::spelling::normalise;
 use kraftlint_knowledge::kafka::synonyms;
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_model::effective::Value;
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::effective::Value;
+use kraftlint_model::diff::subject::Subject;
 use kraftlint_model::{Lookup, Node};
 
 /// The old and the new value of each key.

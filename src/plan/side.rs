@@ -7,7 +7,7 @@ use kraftlint_checks::Revision;
 use kraftlint_checks::diagnostic::{Secrets, mask};
 use kraftlint_checks::report::Report;
 use kraftlint_knowledge::kafka::catalog::{self, Scope, Type};
-use kraftlint_model::effective::{Program, Value, programs};
+use kraftlint_model::diff::effective::{Program, Value, programs};
 use kraftlint_model::{Deployment, Model, Node, Process, Ref as _};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Sources, Span, path};

@@ -3,7 +3,7 @@
 use super::difference::Shown;
 use super::nodes::Nodes;
 use kraftlint_model::Node;
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::subject::Subject;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::path;
 

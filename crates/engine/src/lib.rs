@@ -10,7 +10,7 @@ use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::{Settings, Survey};
 use kraftlint_checks::{Health, Revision};
 use kraftlint_model::Model;
-use kraftlint_model::stage::ReplacedValues;
+use kraftlint_model::compose::stage::ReplacedValues;
 use kraftlint_reading::source::Files;
 
 /// Checks everything below `roots` (paths as the user gave them). Returns the report, and the model for questions that the report does

@@ -3,7 +3,7 @@
 use crate::declared::Declared;
 use kraftlint_checks::settings::Settings;
 use kraftlint_model::Loaded;
-use kraftlint_model::change::Side;
+use kraftlint_model::diff::change::Side;
 use kraftlint_reading::source::Files;
 
 /// Reads everything below `roots` and builds the model.

@@ -1,4 +1,4 @@
-//! Builds the [list of commands](kraftlint_model::commands) in scripts, pipelines and containers.
+//! Builds the [list of commands](kraftlint_model::scripts::commands) in scripts, pipelines and containers.
 //!
 //! Earlier phases get the same parsed commands from `reader.routines` and `reader.scripts_with`.
 
@@ -7,7 +7,7 @@ use std::sync::Arc;
 use crate::shared::known_starts;
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
-use kraftlint_model::commands::Origin;
+use kraftlint_model::scripts::commands::Origin;
 use kraftlint_reading::source::role_of;
 
 /// A step in YAML is only parsed if it has a word of a command that somebody asks for.

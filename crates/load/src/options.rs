@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use kraftlint_knowledge::image::Family;
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_model::ClusterGroup;
-use kraftlint_model::caveats::Caveats;
-use kraftlint_model::change::Side;
+use kraftlint_model::diff::change::Side;
+use kraftlint_model::uncertainty::partial_input::Caveats;
 use kraftlint_reading::compose;
 use kraftlint_reading::source::render::{Release, Renderer};
 use kraftlint_reading::source::{Nearest, StateFolder, Unchanged};
@@ -62,7 +62,7 @@ pub struct Local<'s> {
 }
 
 impl<'s> Options<'s> {
-    /// The options for something with these [homes](kraftlint_model::homes).
+    /// The options for something with these [homes](kraftlint_model::files::config_scope).
     pub(crate) fn at<'p>(&self, places: impl IntoIterator<Item = &'p str>) -> Local<'s> {
         if self.own_releases.is_empty() {
             return *self.nested.among(places).unwrap_or(&self.top);

@@ -3,8 +3,8 @@
 
 use crate::shared::prelude::*;
 use kraftlint_model::Aspect;
-use kraftlint_model::caveats::Extent;
-use kraftlint_model::doubts::{About, Cause, Doubt, Target};
+use kraftlint_model::uncertainty::doubts::{About, Cause, Doubt, Target};
+use kraftlint_model::uncertainty::partial_input::Extent;
 use kraftlint_reading::compose::Problem;
 
 const EXCERPT: &str = "only part of its file is shown";

@@ -11,7 +11,7 @@ use crate::{
     release, saved_state, select, setup_scripts, size_limits, source_files, start_environments, test_data,
     unknown_variables, unread, working_directories,
 };
-use kraftlint_model::finished::View;
+use kraftlint_model::snapshots::nodes::View;
 use kraftlint_model::{Loaded, Places};
 use kraftlint_reading::source::Filtered;
 

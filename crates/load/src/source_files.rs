@@ -1,8 +1,8 @@
 //! Lists the source files from which the checks take a value. Many more are searched, and those stay unlisted.
 
 use crate::shared::prelude::*;
-use kraftlint_model::file_note::FileNote;
-use kraftlint_model::size_limits::SizeLimits;
+use kraftlint_model::clients::size_limits::SizeLimits;
+use kraftlint_model::files::note::FileNote;
 
 const WHAT: &str = "source code with settings for Kafka";
 

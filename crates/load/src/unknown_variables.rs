@@ -5,7 +5,7 @@ use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_model::Platform;
-use kraftlint_model::unknown_variable::UnknownVariable;
+use kraftlint_model::compose::unknown_variable::UnknownVariable;
 use kraftlint_reading::text::HOLE;
 
 pub(crate) fn add_unknown_variables(sources: &Sources, model: &mut Model) {

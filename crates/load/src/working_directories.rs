@@ -4,8 +4,8 @@
 
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
-use kraftlint_model::deploy::Deploy;
-use kraftlint_model::project_name::WorkingDirectory;
+use kraftlint_model::compose::project_name::WorkingDirectory;
+use kraftlint_model::scripts::deploy_routines::Deploy;
 
 pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
     let projects = model.compose.project_names.keys();

@@ -8,7 +8,7 @@ use super::shape::{PROMPT, Shape};
 use super::{MOST_PIECES, commands, restarts, yaml};
 use kraftlint_checks::log::faults_in;
 use kraftlint_checks::report::Report;
-use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{About, Doubt};
 
 const GUESS: &str =
     "kraftlint assumes that each file starts where its keys repeat. Put an empty line between the files.";

@@ -4,7 +4,7 @@ use super::excerpts::RECAP;
 use super::node::{Node, nodes};
 use super::piece::{Piece, places};
 use super::versions::FOREIGN;
-use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{About, Doubt};
 
 /// For each file. This keeps the work in proportion to the text.
 const MOST_KEYS: usize = 200;

@@ -3,8 +3,8 @@
 use super::lines::filled;
 use super::piece::{Kind, Piece, places};
 use super::services;
-use kraftlint_model::caveats::Extent;
-use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::partial_input::Extent;
 
 pub(super) const RECAP: &str = "a recap";
 

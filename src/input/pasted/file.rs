@@ -6,7 +6,7 @@ use std::ops::Range;
 use super::lines::Line;
 use super::piece::{Kind, Piece};
 use super::{caption, placeholders, sentences, yaml};
-use kraftlint_model::caveats::Caveat;
+use kraftlint_model::uncertainty::partial_input::Caveat;
 
 /// It has two bytes.
 pub(super) const NO_BREAK: char = '\u{a0}';

@@ -7,7 +7,7 @@ use super::pattern::Pattern;
 use super::piece::{Kind, Piece};
 use super::placeholders::{ID_OPTION, stands_for_id};
 use super::steps::EARLIER;
-use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{About, Doubt};
 use kraftlint_reading::sort::distinct;
 
 static FORMAT: Pattern = Pattern::new(r#"kafka-storage(?:\.sh|\.bat)?"?[\s\\]+format\b(.*)"#);

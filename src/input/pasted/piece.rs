@@ -8,8 +8,8 @@ use super::pattern::Pattern;
 use super::shape::Shape;
 use super::yaml;
 use kraftlint_knowledge::kafka::catalog::{self, Scope};
-use kraftlint_model::caveats::{Caveat, Extent};
-use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::partial_input::{Caveat, Extent};
 
 static VARIABLE: Pattern = Pattern::new(r#"\bKAFKA_(?:CFG_)?([A-Z_]+)["']?\s*[:=]\s*["']?([^\s"']+)"#);
 static SHORTENED: Pattern = Pattern::new(r#"(?:\.\.\.|…)["']?$|,\s*(?:\.\.\.|…)"#);

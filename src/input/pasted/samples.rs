@@ -7,7 +7,7 @@ use super::lines::Line;
 use super::pattern::Pattern;
 use super::piece::{Piece, places};
 use kraftlint_knowledge::image::samples;
-use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{About, Doubt};
 use kraftlint_reading::sort::distinct;
 
 static SAMPLE: Pattern = Pattern::new(r"\b(?:config|kraft)[/\\](server|broker|controller)\.properties");

@@ -6,8 +6,8 @@ use super::caption::hosts_in;
 use super::lines::{Line, dedent, filled};
 use super::pattern::Pattern;
 use super::piece::{Kind, Piece, places};
-use kraftlint_model::caveats::Extent;
-use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::partial_input::Extent;
 use kraftlint_reading::hash::HashSet;
 
 /// Is the `piece` some more services for that `file`?

@@ -2,8 +2,8 @@
 
 use super::node::{Node, nodes};
 use super::piece::{Kind, Piece};
-use kraftlint_model::caveats::Extent;
-use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::partial_input::Extent;
 
 pub(super) const EARLIER: &str = "an earlier step";
 

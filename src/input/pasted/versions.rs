@@ -6,8 +6,8 @@
 use super::caption::hosts_in;
 use super::node::{Node, nodes};
 use super::piece::Piece;
-use kraftlint_model::caveats::Extent;
-use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::partial_input::Extent;
 use kraftlint_reading::sort::{Groups, distinct};
 
 pub(super) const FOREIGN: &str = "an excerpt of another cluster";

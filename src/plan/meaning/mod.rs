@@ -11,9 +11,9 @@ mod settings;
 use super::difference::{Difference, Kind, Shown};
 use super::pair::Pair;
 use super::side::Side;
+use kraftlint_model::diff::subject::{Subject, TaskEffect};
 use kraftlint_model::storage::disks::Disk;
 use kraftlint_model::storage::partly_known::PartlyKnown;
-use kraftlint_model::subject::{Subject, TaskEffect};
 use kraftlint_reading::container::MountSource;
 use pointers::Pointers;
 

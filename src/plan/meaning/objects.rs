@@ -3,8 +3,8 @@
 use super::fields::Keys;
 use super::{Meaning, is_added};
 use crate::plan::difference::{Difference, Shown, Values};
-use kraftlint_model::inputs::Part;
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::node_inputs::Part;
+use kraftlint_model::diff::subject::Subject;
 
 /// For an object that comes or goes, or for a field of the `owner`. `None` if the field or the file decides.
 pub(super) fn meaning(owner: Option<&Part>, difference: &Difference) -> Option<Meaning> {

@@ -1,7 +1,7 @@
 //! The variables that reach Compose, as kraftlint reads them and as make and bash passed them on (`oracle/starts/`).
 
 use kraftlint_checks::settings::Settings;
-use kraftlint_model::doubts::Target;
+use kraftlint_model::uncertainty::doubts::Target;
 use kraftlint_model::{Model, Node};
 use kraftlint_reading::compose::Basis;
 use kraftlint_reading::source::MemoryFiles;

@@ -1,8 +1,8 @@
 //! Numbers, names and lists in sentences.
 
 use kraftlint_model::Node;
-use kraftlint_model::connections::Connection;
 use kraftlint_model::mention::{Mention, mention};
+use kraftlint_model::network::connections::Connection;
 
 /// `1 node`, `3 nodes`.
 pub(crate) fn count(n: usize, what: &str) -> String {

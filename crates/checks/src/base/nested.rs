@@ -3,7 +3,8 @@
 use crate::base::diagnostic::{Diagnostic, Fingerprints, order};
 use crate::base::settings::{Folder, Settings, SettingsFile};
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_model::{Model, Node, homes};
+use kraftlint_model::files::config_scope;
+use kraftlint_model::{Model, Node};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::sort::Order as _;
 use kraftlint_reading::source::{FileId, Sources, path};
@@ -15,7 +16,7 @@ impl Settings {
         [self].into_iter().chain(self.run.folders.values().iter().map(|folder| &folder.settings))
     }
 
-    /// The settings for something with these [`homes`].
+    /// The settings for something with these [`config_scope`].
     pub fn at<'p>(&self, places: impl IntoIterator<Item = &'p str>) -> &Settings {
         self.run.folders.among(places).map_or(self, |folder| &folder.settings)
     }
@@ -58,14 +59,14 @@ pub(crate) fn of_finding<'s, 'n>(
         return None;
     }
 
-    let places = homes::of_file(sources, file);
-    let of_node = |node| top.at(homes::of_node(sources, node));
+    let places = config_scope::of_file(sources, file);
+    let of_node = |node| top.at(config_scope::of_node(sources, node));
     let Some(first) = nodes.next() else { return folders.among(places) };
     let of_first = of_node(first);
     if nodes.any(|other| !std::ptr::eq(of_node(other), of_first)) {
         return folders.among(places);
     }
-    folders.among(places.chain(homes::of_node(sources, first)))
+    folders.among(places.chain(config_scope::of_node(sources, first)))
 }
 
 impl Folder {

@@ -6,8 +6,8 @@ use crate::base::lookups::voter_lists::is_listed_as_controller;
 use crate::base::prelude::*;
 pub(crate) use crate::base::report::FoundingCheck;
 use crate::base::wording::supply;
-use kraftlint_model::links::asked;
 use kraftlint_model::mention::unmarked;
+use kraftlint_model::network::links::asked;
 
 /// One of the six checks that every cluster gets an answer to.
 pub(crate) struct Founding {

@@ -20,8 +20,8 @@ pub(crate) use kraftlint_knowledge::kafka::version::VersionSet;
 pub(crate) use kraftlint_knowledge::kafka::voter::Voter;
 pub(crate) use kraftlint_knowledge::kafka::{address, list};
 pub(crate) use kraftlint_knowledge::script::{Command, Script};
-pub(crate) use kraftlint_model::connections::Connection;
 pub(crate) use kraftlint_model::mention::mention;
+pub(crate) use kraftlint_model::network::connections::Connection;
 pub(crate) use kraftlint_model::{
     AdvertisedListener, Aspect, Client, ClientKind, Cluster, ClusterRef, Connector, Deployment,
     DeploymentRef, Lookup, Model, Neighbour, Node, NodeRef, Process, ProcessRef, Resolved, Stack, Through,

@@ -6,8 +6,8 @@ use crate::base::diagnostic::{Code, Diagnostic, Severity};
 pub use crate::base::forecast::{Fate, Forecast, Reason};
 pub use crate::base::verdict::{ClusterVerdict, Formation, Forms, Obstacle};
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_model::doubts::Doubt;
-use kraftlint_model::file_note::FileNote;
+use kraftlint_model::files::note::FileNote;
+use kraftlint_model::uncertainty::doubts::Doubt;
 use kraftlint_model::{ClusterRef, Model, Table};
 use kraftlint_reading::source::{Sources, Span};
 

@@ -14,7 +14,7 @@ pub use crate::base::survey::{EditedFiles, Outside, Survey, Surveyor};
 use kraftlint_knowledge::image::Family;
 use kraftlint_knowledge::kafka::version::VersionSet;
 pub use kraftlint_model::ClusterGroup;
-use kraftlint_model::caveats::Caveats;
+use kraftlint_model::uncertainty::partial_input::Caveats;
 use kraftlint_reading::compose;
 pub use kraftlint_reading::source::render::{Call, Job, Release, Renderer};
 use kraftlint_reading::source::{Glob, Nearest, StateFolder, Unchanged};
@@ -152,7 +152,7 @@ impl RunState {
 /// What the caller has learnt from another revision before the run.
 #[derive(Debug, Clone, Default)]
 pub struct History {
-    /// The [homes](kraftlint_model::homes) in the earlier revision for which the release in the files counts, and not `kafka-version`.
+    /// The [homes](kraftlint_model::files::config_scope) in the earlier revision for which the release in the files counts, and not `kafka-version`.
     pub earlier_releases: BTreeSet<String>,
     /// The same for the later revision.
     pub later_releases: BTreeSet<String>,

@@ -7,7 +7,7 @@ use crate::base::diagnostic::Diagnostic;
 use crate::base::diagnostic::deletion::real_name;
 use crate::base::path_base::PathBase;
 use crate::base::settings::{Folder, Ignore};
-use kraftlint_model::stage::BASE_ALONE;
+use kraftlint_model::compose::stage::BASE_ALONE;
 use kraftlint_reading::source::path;
 
 /// Do the settings, or those that they extend, ignore this finding for one of its files or nodes?

@@ -16,7 +16,7 @@ use crate::run::consequences;
 use crate::run::founding::judgements::Judgements;
 use crate::run::verdict::wiring::Wiring;
 use crate::run::weigh::catching_up;
-use kraftlint_model::change::{Side, compare};
+use kraftlint_model::diff::change::{Side, compare};
 use kraftlint_model::mention::marking;
 use kraftlint_model::{Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Loaded, Node};
 use kraftlint_reading::parallel;

@@ -1,7 +1,7 @@
 //! Explains a finding in a Swarm stack that seems to contradict the `.env` beside it.
 
 use crate::base::prelude::*;
-use kraftlint_model::launch::StackDeploy;
+use kraftlint_model::compose::launch::StackDeploy;
 
 /// Points to the `docker stack deploy` from each finding whose value uses a variable that only `.env` sets.
 pub(super) fn point_to_commands(found: &mut [Finding], model: &Model) {

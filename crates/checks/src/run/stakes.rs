@@ -4,7 +4,7 @@ use crate::base::diagnostic::traits::About;
 use crate::base::finding::{Correction, Meant};
 use crate::base::prelude::*;
 use kraftlint_model::Clusters;
-use kraftlint_model::connections::audience::{self, Audience};
+use kraftlint_model::network::connections::audience::{self, Audience};
 
 const TEST_DATA: &str = "This is only a hint because the file is test data. To check it as a deployment, run kraftlint on its folder.";
 const ONE_MACHINE: &str =

@@ -5,7 +5,7 @@ use crate::base::outcome::Missing;
 use crate::base::platform::files::is_needed_by;
 use crate::base::prelude::*;
 use kraftlint_model::Clusters;
-use kraftlint_model::change::{self, ClusterChange, Side};
+use kraftlint_model::diff::change::{self, ClusterChange, Side};
 use kraftlint_reading::source::Sources;
 
 /// These say that a node is not there.

@@ -8,7 +8,7 @@ use crate::base::context::health::{Problem, Subject};
 use crate::base::context::revision::Revision;
 use crate::base::prelude::*;
 use crate::base::report::{self, ClusterVerdict, Formation};
-use kraftlint_model::change::pair;
+use kraftlint_model::diff::change::pair;
 use kraftlint_model::{Table, cluster_of};
 
 /// The errors and warnings about the files, for the comparison with a later revision.

@@ -11,7 +11,7 @@ use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::{Detail, Settings};
 use kraftlint_knowledge::kafka::data_keys;
 use kraftlint_model::Model;
-use kraftlint_model::effective::{self, Entry, Program};
+use kraftlint_model::diff::effective::{self, Entry, Program};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Filtered, Overlay, Sources, Span, path};
 

@@ -22,7 +22,7 @@ mod view;
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use kraftlint_model::stage::Stages;
+use kraftlint_model::compose::stage::Stages;
 use kraftlint_model::{DeploymentRef, Document, Instance, Phase};
 use kraftlint_reading::compose::Problem;
 pub(crate) use process::Containers;

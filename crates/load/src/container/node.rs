@@ -161,7 +161,8 @@ fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {
         Networking::Host(_) if process.instance.ordinal.is_some() => Stack::Unknown,
         // Swarm chooses a machine for each service.
         Networking::Host(_)
-            if kraftlint_model::swarm::host_network(&deployment.networks, &process.instance).is_some() =>
+            if kraftlint_model::compose::swarm::host_network(&deployment.networks, &process.instance)
+                .is_some() =>
         {
             process.pinned_host().map_or(Stack::SomeHost, |host| Stack::Host(host.to_owned()))
         }

@@ -6,7 +6,7 @@ use super::view::Container;
 use crate::shared::prelude::*;
 use crate::shared::walk::Walk;
 use kraftlint_knowledge::script::Input;
-use kraftlint_model::started::{Started, WholeStart};
+use kraftlint_model::deployments::start_commands::{Started, WholeStart};
 use kraftlint_reading::container::MountKind;
 
 /// The known files, by the name of their volume and their path in it.

@@ -8,7 +8,7 @@ use super::view::Claim;
 use super::{client, invisible, neighbour, node, own_start, preparation, program, tools};
 use crate::shared::commands::{Commands, ScriptFile};
 use crate::shared::prelude::*;
-use kraftlint_model::started::Started;
+use kraftlint_model::deployments::start_commands::Started;
 use kraftlint_model::{Form, Phase, Topic, Unread};
 
 /// What containers leave for later phases.

@@ -2,7 +2,7 @@
 
 use crate::shared::commands::Commands;
 use kraftlint_knowledge::script::Command;
-use kraftlint_model::started::Started;
+use kraftlint_model::deployments::start_commands::Started;
 use kraftlint_reading::gap::Gap;
 use kraftlint_reading::text::Text;
 

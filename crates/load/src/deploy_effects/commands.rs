@@ -7,8 +7,8 @@ use super::pod_commands::Workloads;
 use super::{unknown, variables};
 use crate::shared::delivery::digest;
 use crate::shared::prelude::*;
-use kraftlint_model::handling::Handling;
-use kraftlint_model::started::WholeStart;
+use kraftlint_model::deployments::start_commands::WholeStart;
+use kraftlint_model::diff::deploy_effects::Handling;
 use kraftlint_model::storage::disks::DataDir;
 
 /// Reads them for one node.

@@ -2,7 +2,7 @@
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::harm;
-use kraftlint_model::handling::Erasure;
+use kraftlint_model::diff::deploy_effects::Erasure;
 use kraftlint_model::storage::disks::{DataDir, Disk};
 use kraftlint_model::storage::mounts::is_at_or_below;
 

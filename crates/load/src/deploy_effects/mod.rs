@@ -14,7 +14,7 @@ use crate::shared::delivery::Item;
 use crate::shared::prelude::*;
 use commands::Commands;
 use dirs::{erased_by, first_erasure, in_init_container, on_machine, seen};
-use kraftlint_model::handling::{Erasure, Handling};
+use kraftlint_model::diff::deploy_effects::{Erasure, Handling};
 use pod_commands::Workloads;
 
 pub(crate) fn collect(reader: &Reader<'_>, model: &mut Model, objects: &Objects) {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::unknown::{self, FOR_RUNTIME};
 use crate::shared::prelude::*;
 use crate::shared::references::is_in_name;
-use kraftlint_model::started::WholeStart;
+use kraftlint_model::deployments::start_commands::WholeStart;
 
 /// The starts of the other names that Kafka's scripts read.
 const FOR_KAFKA: [&str; 3] = ["GC_", "JMX_", "KAFKA_"];

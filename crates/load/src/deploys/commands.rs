@@ -18,7 +18,7 @@ use crate::shared::resolved::{self, ResolvedCommand, path_on_host};
 use crate::shared::routines::Shell;
 use by_name::Runner;
 use kraftlint_knowledge::script::harm;
-use kraftlint_model::commands::Origin;
+use kraftlint_model::scripts::commands::Origin;
 use kraftlint_reading::text::HOLE;
 
 /// The container that `docker exec`, `docker run` or `kubectl exec` has entered.

@@ -7,7 +7,7 @@ use super::variables::{name_and_default, partly_known};
 use crate::shared::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::resolved::BareCommand;
-use kraftlint_model::deploy::Project;
+use kraftlint_model::scripts::deploy_routines::Project;
 use kraftlint_reading::source::is_makefile;
 use kraftlint_reading::text::{HOLE, Holes as _};
 use script::{Input, Word};

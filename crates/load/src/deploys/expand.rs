@@ -8,7 +8,7 @@ use super::context::Context;
 use crate::shared::compose_calls::path_in;
 use crate::shared::prelude::*;
 use crate::shared::routines::{Routine, Step};
-use kraftlint_model::commands::Origin;
+use kraftlint_model::scripts::commands::Origin;
 
 /// What parsing costs for each byte, in steps of the budget.
 const STEPS_PER_BYTE: usize = 2;

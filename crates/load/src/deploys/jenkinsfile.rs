@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use crate::shared::prelude::*;
 use crate::shared::routines::{Purpose, Routine, Shell, Step};
-use kraftlint_model::commands::Origin;
+use kraftlint_model::scripts::commands::Origin;
 use kraftlint_reading::words::is_listed;
 
 /// The blocks whose steps run in a normal build.

@@ -35,7 +35,7 @@ use crate::shared::routines::Purpose;
 use branches::CallsInBlocks;
 use catalog::Catalog;
 use context::Context;
-use kraftlint_model::deploy::Deploy;
+use kraftlint_model::scripts::deploy_routines::Deploy;
 use kraftlint_reading::budget::{Budget, beyond};
 use nodes::NodeIndex;
 use removals::NodeSteps;

@@ -9,7 +9,7 @@ use super::step::{Effect, Start, Step, UnusedVolumes};
 use super::{topics, trials};
 use crate::shared::prelude::*;
 use crate::shared::routines::{Purpose, Routine};
-use kraftlint_model::deploy::{self, Deploy, Removal, Removed};
+use kraftlint_model::scripts::deploy_routines::{self, Deploy, Removal, Removed};
 use kraftlint_model::storage::disks::{DataDir, Disk};
 use kraftlint_model::storage::partly_known::PartlyKnown;
 use kraftlint_reading::text::HOLE;
@@ -73,7 +73,7 @@ impl<'s> NodeSteps<'s> {
                 || self.may_end_stopped());
         let starts = starts
             .iter()
-            .map(|one| deploy::Start { place: one.step.place, project: one.start.project.clone() });
+            .map(|one| deploy_routines::Start { place: one.step.place, project: one.start.project.clone() });
         Some(Deploy { routine: routine.key(sources), is_trial, starts: starts.collect(), removals })
     }
 

@@ -7,7 +7,7 @@ use super::variables::partly_known;
 use crate::shared::prelude::*;
 use crate::shared::routines::Purpose;
 use kraftlint_model::Resolved;
-use kraftlint_model::deploy::{Deploy, Removal, Removed};
+use kraftlint_model::scripts::deploy_routines::{Deploy, Removal, Removed};
 
 /// Each such container, as a deploy of the node that it connects to.
 pub(super) fn deleting_topics(sources: &Sources, model: &Model) -> Vec<(NodeRef, Deploy)> {

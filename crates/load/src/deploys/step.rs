@@ -6,7 +6,7 @@ use super::folders::RemovedFolder;
 use super::host_path::HostPath;
 use super::nodes::Nodes;
 use crate::shared::prelude::*;
-use kraftlint_model::deploy::Project;
+use kraftlint_model::scripts::deploy_routines::Project;
 use kraftlint_model::storage::partly_known::PartlyKnown;
 
 /// An effect, and the word to point at.
@@ -78,7 +78,7 @@ pub(super) struct UnusedVolumes {
     pub(super) project: Option<String>,
     /// Filters select the volumes whose names contain these texts. `^` and `$` stand for the ends of a name, and `|` for "or".
     pub(super) parts_of_name: Vec<String>,
-    /// See [`kraftlint_model::deploy::Removed::UnusedVolume`].
+    /// See [`kraftlint_model::scripts::deploy_routines::Removed::UnusedVolume`].
     pub(super) is_kept_by_new_engines: bool,
 }
 

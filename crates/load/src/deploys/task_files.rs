@@ -4,7 +4,7 @@ use crate::shared::prelude::*;
 use crate::shared::routines::{Purpose, Routine, Shell, Step};
 use crate::shared::yaml_fields::at;
 use crate::shared::yaml_parts::pairs;
-use kraftlint_model::commands::Origin;
+use kraftlint_model::scripts::commands::Origin;
 
 pub(super) fn npm_scripts(sources: &Sources, tree: &Tree) -> Vec<Routine> {
     let scripts = tree.documents().first().and_then(|root| at(tree, *root, &["scripts"]));

@@ -3,7 +3,7 @@
 use super::job_order;
 use crate::shared::prelude::*;
 use crate::shared::routines::{Routine, has_word};
-use kraftlint_model::commands::Origin;
+use kraftlint_model::scripts::commands::Origin;
 
 /// The words that promise an empty cluster.
 const FOR_EMPTY_CLUSTERS: [&str; 5] = ["erase", "reinit", "reseed", "restore", "scratch"];

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kraftlint_model::deletions::{Accepted, Deletions, LIST};
+use kraftlint_model::diff::accepted_deletions::{Accepted, Deletions, LIST};
 use kraftlint_reading::sort::distinct;
 use kraftlint_reading::source::{Files, Kind, path};
 

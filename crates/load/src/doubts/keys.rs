@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use kraftlint_model::doubts::KEYS;
+use kraftlint_model::uncertainty::doubts::KEYS;
 use memchr::memmem;
 
 /// What comes before the key in a variable or a path for Kafka.

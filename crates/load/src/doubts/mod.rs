@@ -24,7 +24,7 @@ mod variables;
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use kraftlint_model::doubts::{Cause, Target};
+use kraftlint_model::uncertainty::doubts::{Cause, Target};
 use kraftlint_model::{Aspect, Clusters};
 use kraftlint_reading::budget::{Budget, beyond};
 use notes::Notes;

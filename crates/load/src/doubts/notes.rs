@@ -9,8 +9,8 @@ use crate::shared::prelude::*;
 use crate::shared::search::Search;
 pub(super) use kraftlint_model::Aspect;
 use kraftlint_model::Clusters;
-pub(super) use kraftlint_model::doubts::{Cause, Doubt};
-use kraftlint_model::doubts::{Doubts, KEYS, Target};
+pub(super) use kraftlint_model::uncertainty::doubts::{Cause, Doubt};
+use kraftlint_model::uncertainty::doubts::{Doubts, KEYS, Target};
 use kraftlint_reading::budget::Budget;
 
 pub(super) struct Notes<'a> {

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
-use kraftlint_model::doubts::{About, Doubt, Target};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Target};
 use kraftlint_model::{Aspect, DeploymentRef, Platform, Resolved, Stack};
 
 /// Whom a doubt concerns. A file says nothing about what is outside its [setup](Model::setup), unless that uses it.

@@ -4,7 +4,7 @@
 
 use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
-use kraftlint_model::selection::Overlooked;
+use kraftlint_model::files::selection::Overlooked;
 use kraftlint_model::{Form, Resolved, Unread};
 
 pub(super) fn find(notes: &mut Notes<'_>) {

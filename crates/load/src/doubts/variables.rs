@@ -10,7 +10,7 @@ use crate::shared::references::is_in_name;
 use crate::shared::resolved::exports::Export;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_model::Form;
-use kraftlint_model::doubts::KEYS;
+use kraftlint_model::uncertainty::doubts::KEYS;
 use kraftlint_reading::compose::Basis;
 use kraftlint_reading::source::role_of;
 

@@ -7,7 +7,8 @@ use std::borrow::Cow;
 use crate::select::Selected;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use kraftlint_model::{Cluster, Resolved, quorum};
+use kraftlint_model::kafka::quorum;
+use kraftlint_model::{Cluster, Resolved};
 
 /// The position of the cluster that has a container with this name and controller port, below a folder. `None` if there are several.
 type ByVoter<'m> = HashMap<(&'m str, Cow<'m, str>, u16), Option<usize>>;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
-use kraftlint_model::quorum::Address;
+use kraftlint_model::kafka::quorum::Address;
 use kraftlint_model::{Cluster, Resolved};
 
 /// Each list is compared with each controller, and one slip joins only two.

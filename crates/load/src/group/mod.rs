@@ -20,7 +20,7 @@ mod view;
 use crate::select::Selected;
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
-use kraftlint_model::doubts::{About, Doubt, Target};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Target};
 use kraftlint_model::{Cluster, Clusters};
 
 const SIDE_BY_SIDE: &str = "kraftlint assumes that the nodes are one cluster, because they are defined next to each other. If they are not, \

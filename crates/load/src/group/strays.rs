@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use crate::shared::likeness::{self, have_own_data, have_own_ports, have_same_tuning};
 use crate::shared::prelude::*;
-use kraftlint_model::quorum::Address;
+use kraftlint_model::kafka::quorum::Address;
 use kraftlint_model::{Cluster, Naming, Stack};
 
 /// More clusters than this in one place are a collection of examples. An incomplete one is still reported as such.

@@ -13,7 +13,7 @@ use crate::shared::likeness;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::listener::Listener;
 use kraftlint_knowledge::kafka::voter;
-use kraftlint_model::links::initial;
+use kraftlint_model::network::links::initial;
 use kraftlint_model::{DeploymentRef, Resolved, Stack, Table};
 
 /// Something by which an entry finds a node.

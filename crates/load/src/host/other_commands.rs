@@ -6,7 +6,7 @@ use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
 use crate::shared::rendered::HostScript;
 use kraftlint_knowledge::script::CreateTopic;
-use kraftlint_model::commands::Origin;
+use kraftlint_model::scripts::commands::Origin;
 use kraftlint_model::{Platform, Topic};
 
 const TOOL: &str = "kafka-topics";

@@ -7,8 +7,8 @@ use crate::platform::kubernetes::objects::ChartInput;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use kraftlint_knowledge::bitnami_chart;
-use kraftlint_model::inputs::{Content, Part, Parts, Takes};
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};
+use kraftlint_model::diff::subject::Subject;
 
 /// Those without a restart only reach other objects, or a StatefulSet outside its template. What they do to
 /// the settings, as the addresses of `externalAccess` do, is compared there.

@@ -2,8 +2,8 @@
 
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use kraftlint_model::inputs::{Content, DEFINITION, Part, Parts, Takes};
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::node_inputs::{Content, DEFINITION, Part, Parts, Takes};
+use kraftlint_model::diff::subject::Subject;
 use kraftlint_reading::wildcard;
 
 /// The keys that tell the items of a list apart, so that a new item does not rename the others.

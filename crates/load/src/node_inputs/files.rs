@@ -3,8 +3,8 @@
 use std::cell::{Cell, OnceCell, RefCell};
 
 use crate::shared::prelude::*;
-use kraftlint_model::inputs::{Content, File, Part, Parts, Takes};
-use kraftlint_model::subject::{Route, Subject};
+use kraftlint_model::diff::node_inputs::{Content, File, Part, Parts, Takes};
+use kraftlint_model::diff::subject::{Route, Subject};
 use kraftlint_reading::source::{Glob, ReadError};
 
 const MAX_FILES: usize = 2000;

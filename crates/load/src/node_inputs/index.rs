@@ -4,8 +4,8 @@ use super::fields;
 use crate::platform::kubernetes::objects::{Object, Objects};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use kraftlint_model::inputs::{Part, Parts, Takes};
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::node_inputs::{Part, Parts, Takes};
+use kraftlint_model::diff::subject::Subject;
 
 /// An object, and where it is applied.
 #[derive(Clone, Copy)]

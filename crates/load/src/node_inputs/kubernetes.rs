@@ -7,8 +7,8 @@ use super::{bitnami, operators, workload};
 use crate::platform::kubernetes::objects::Objects;
 use crate::platform::kubernetes::operators::release::{CONFLUENT, Installed};
 use crate::shared::prelude::*;
-use kraftlint_model::inputs::{Part, Parts, Takes};
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::node_inputs::{Part, Parts, Takes};
+use kraftlint_model::diff::subject::Subject;
 use kraftlint_model::{Member, Operator, StrimziCluster};
 
 pub(super) struct Kubernetes<'c> {

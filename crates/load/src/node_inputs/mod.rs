@@ -21,7 +21,7 @@ mod unread;
 mod unrelated;
 mod workload;
 
-use kraftlint_model::inputs::Parts;
+use kraftlint_model::diff::node_inputs::Parts;
 use std::cell::LazyCell;
 
 use crate::platform::kubernetes::objects::Objects;

@@ -8,8 +8,8 @@ use super::references::{Context, References};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
-use kraftlint_model::inputs::{Content, Part, Parts, Takes};
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};
+use kraftlint_model::diff::subject::Subject;
 
 /// For `spec.kafka` of a Kafka, and for the `spec` of a KafkaNodePool.
 const STRIMZI: Exceptions = Exceptions {

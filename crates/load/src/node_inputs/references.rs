@@ -8,8 +8,8 @@ use super::index::{Applied, Index};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use kraftlint_knowledge::kubernetes::decoded;
-use kraftlint_model::inputs::{Content, Part, Parts, Takes};
-use kraftlint_model::subject::{Route, Subject};
+use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};
+use kraftlint_model::diff::subject::{Route, Subject};
 
 /// Stands for all keys of an object.
 const ALL: &str = "";

@@ -8,7 +8,7 @@ use crate::platform::kubernetes::kustomize::components;
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use kraftlint_model::Form;
-use kraftlint_model::inputs::File;
+use kraftlint_model::diff::node_inputs::File;
 
 pub(super) fn files(opener: &Opener<'_>, model: &Model, objects: &Objects) -> HashMap<FileId, Vec<File>> {
     let sources = &opener.reader.sources;

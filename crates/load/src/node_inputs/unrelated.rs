@@ -7,7 +7,7 @@ use crate::shared::prelude::*;
 use crate::shared::signs::{OPERATOR_KINDS, names_server};
 use crate::shared::value::Value;
 use kraftlint_model::Form;
-use kraftlint_model::inputs::File;
+use kraftlint_model::diff::node_inputs::File;
 
 /// The kinds that only matter to a node if they have its name, or if it names them.
 const FOUND_BY_NAME: [&str; 6] =

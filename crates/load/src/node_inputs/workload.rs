@@ -5,8 +5,8 @@ use super::index::{Applied, SELECTING, selector};
 use super::pod_template;
 use super::references::{Context, References};
 use crate::shared::value::Value;
-use kraftlint_model::inputs::{Part, Parts, Takes};
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::node_inputs::{Part, Parts, Takes};
+use kraftlint_model::diff::subject::Subject;
 
 pub(super) fn parts<'o>(cx: &Context<'_, 'o>, workload: &Applied<'o>) -> Parts {
     let Some(pod) = workload.object.pod() else { return Parts::new() };

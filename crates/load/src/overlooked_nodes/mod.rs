@@ -20,7 +20,7 @@ use checked::Identities;
 use formatters::Formatters;
 use kraftlint_knowledge::image;
 use kraftlint_model::Phase;
-use kraftlint_model::selection::{Obstacle, Overlooked};
+use kraftlint_model::files::selection::{Obstacle, Overlooked};
 pub(crate) use unfollowed::note_windows_scripts;
 use written::{Entry, SIGNS, Written};
 

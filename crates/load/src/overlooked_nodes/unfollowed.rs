@@ -2,8 +2,8 @@
 
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
-use kraftlint_model::file_note::FileNote;
-use kraftlint_model::selection::{Obstacle, Overlooked};
+use kraftlint_model::files::note::FileNote;
+use kraftlint_model::files::selection::{Obstacle, Overlooked};
 
 const TOOL: &str = "kafka-storage";
 

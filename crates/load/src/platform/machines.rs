@@ -8,9 +8,9 @@ use crate::shared::prelude::*;
 use crate::shared::rendered::Rendered;
 use kraftlint_knowledge::kafka::jaas;
 use kraftlint_model::Document;
-use kraftlint_model::firewall::Firewall;
-use kraftlint_model::handlers::Outcome;
-use kraftlint_model::stage::Selection;
+use kraftlint_model::compose::stage::Selection;
+use kraftlint_model::diff::ansible_handlers::Outcome;
+use kraftlint_model::network::firewall::Firewall;
 use kraftlint_reading::compose::Project;
 
 #[derive(Default)]

@@ -5,7 +5,7 @@ use crate::shared::prelude::*;
 use crate::shared::resolved::{self, is_on_host, path_on_host};
 use crate::shared::routines::Purpose;
 use crate::shared::transfers::{self, Transfer};
-use kraftlint_model::project_name::Site;
+use kraftlint_model::compose::project_name::Site;
 
 /// The commands of all routines.
 #[derive(Default)]

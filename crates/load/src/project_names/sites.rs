@@ -6,7 +6,7 @@ use super::scripts::{CallOnHost, Scripts};
 use crate::shared::prelude::*;
 use crate::shared::resolved::path_on_host;
 use crate::shared::transfers::Transfer;
-use kraftlint_model::project_name::Site;
+use kraftlint_model::compose::project_name::Site;
 use kraftlint_model::{ClusterRef, Clusters, DeploymentRef, Platform};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::compose::is_default_file;

@@ -5,7 +5,7 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use super::{Homes, home_of_saved};
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
-use kraftlint_model::finished::{Digests, FOLDER};
+use kraftlint_model::snapshots::nodes::{Digests, FOLDER};
 
 /// A file of a general format counts if it has one of these.
 const TEXT_SIGNS: [&str; 5] = ["kafka", "kraft", "quorum", "node.id", "server.properties"];

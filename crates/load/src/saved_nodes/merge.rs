@@ -4,7 +4,7 @@
 //! difference in a key of the founding checks is reported, and the saved values are then judged in a view of their own.
 
 use crate::shared::prelude::*;
-use kraftlint_model::finished::{Difference, FOUNDING_KEYS, View};
+use kraftlint_model::snapshots::nodes::{Difference, FOUNDING_KEYS, View};
 
 pub(super) fn complete(model: &mut Model, at: NodeRef, saved: Node, view: View) {
     let Some(node) = model.nodes.get_mut(at) else { return };

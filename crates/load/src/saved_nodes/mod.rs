@@ -22,7 +22,7 @@ use std::collections::BTreeMap;
 use crate::discover::Found;
 use crate::shared::prelude::*;
 use crate::shared::standalone;
-use kraftlint_model::finished::{FOLDER, View};
+use kraftlint_model::snapshots::nodes::{FOLDER, View};
 use saved::Saved;
 
 /// The folders with saved nodes, by their homes.

@@ -3,7 +3,7 @@
 use super::matching::{is_one_node, quorum_hosts};
 use crate::shared::prelude::*;
 use kraftlint_model::Through;
-use kraftlint_model::finished::FOUNDING_KEYS;
+use kraftlint_model::snapshots::nodes::FOUNDING_KEYS;
 
 /// Those of the `nodes` that may be what the `new` ones are made of.
 pub(super) fn stood_in_for<'m>(model: &'m Model, nodes: &[NodeRef], new: &[Node]) -> Vec<&'m Node> {

@@ -11,9 +11,9 @@ mod secrets;
 use std::sync::Arc;
 
 use kraftlint_model::Loaded;
-use kraftlint_model::change::{Side, compare};
-use kraftlint_model::file_note::FileNote;
-use kraftlint_model::state::{Owner, SavedState};
+use kraftlint_model::diff::change::{Side, compare};
+use kraftlint_model::files::note::FileNote;
+use kraftlint_model::snapshots::cluster_state::{Owner, SavedState};
 use kraftlint_reading::source::{FileId, Sources, StateFolder};
 use kraftlint_reading::state::{self, State};
 

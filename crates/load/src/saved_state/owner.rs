@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_model::Cluster;
-use kraftlint_model::change::Side;
-use kraftlint_model::stage::Stage;
-use kraftlint_model::state::{Owner, address_of};
+use kraftlint_model::compose::stage::Stage;
+use kraftlint_model::diff::change::Side;
+use kraftlint_model::snapshots::cluster_state::{Owner, address_of};
 use kraftlint_reading::state::{State, Value};
 
 /// What tells one cluster from another. A set is empty if it is not known.

@@ -23,7 +23,7 @@ use super::unused::{Sign, Unused, find_unused, have_all_controllers};
 use super::{drafts, references, samples};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use kraftlint_model::doubts;
+use kraftlint_model::uncertainty::doubts;
 
 /// The group in which the files of a cluster that also runs in containers stay among themselves.
 pub(super) const WITHOUT_CONTAINERS: &str = "without containers";

@@ -5,8 +5,8 @@ use super::templates::is_named_like_example;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
-use kraftlint_model::quorum;
-use kraftlint_model::selection::Contradiction;
+use kraftlint_model::files::selection::Contradiction;
+use kraftlint_model::kafka::quorum;
 
 /// Their values are compared as they are written.
 const PLAIN_KEYS: [&str; 4] =

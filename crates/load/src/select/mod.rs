@@ -30,9 +30,9 @@ mod variants;
 use crate::discover::Found;
 use crate::shared::log::Log;
 use crate::shared::prelude::*;
-use kraftlint_model::doubts::{About, Doubt, Target};
-use kraftlint_model::file_note::FileNote;
-use kraftlint_model::selection::{Contradiction, SetAside};
+use kraftlint_model::files::note::FileNote;
+use kraftlint_model::files::selection::{Contradiction, SetAside};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Target};
 use servers::{Server, Servers, Verdict};
 
 /// What the later phases need to know of the decisions.

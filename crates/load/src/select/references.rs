@@ -42,7 +42,8 @@ pub(super) fn find<'s>(
     }
 
     let setups: HashSet<&str> = model.nodes.iter().flat_map(|node| path::upwards(&node.folder)).collect();
-    let setup = |user| by_name::home(kraftlint_model::folders::setup(user, |folder| setups.contains(folder)));
+    let setup =
+        |user| by_name::home(kraftlint_model::files::folders::setup(user, |folder| setups.contains(folder)));
     let named: HashSet<_> = named.into_iter().map(|(user, name)| (setup(user), name)).collect();
 
     let mut used = HashSet::default();

@@ -5,7 +5,7 @@ use super::servers::Server;
 use super::{drafts, samples};
 use crate::shared::likeness;
 use crate::shared::prelude::*;
-use kraftlint_model::doubts;
+use kraftlint_model::uncertainty::doubts;
 
 /// A property file that no container reads, and that may not be a further node.
 pub(super) struct Unused<'s, 'm> {

@@ -3,7 +3,7 @@
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::storage_tool;
 use kraftlint_knowledge::script::Format;
-use kraftlint_model::scripted::DrawnDirectories;
+use kraftlint_model::scripts::machine_setup::DrawnDirectories;
 
 pub(crate) fn find(sources: &Sources, model: &mut Model) {
     let found = model.nodes.iter().filter_map(|node| Some((node.at, drawn(sources, model, node)?)));

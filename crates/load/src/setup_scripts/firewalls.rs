@@ -9,7 +9,7 @@ use crate::shared::cloud_init;
 use crate::shared::firewall::changes::{self, Change, Step};
 use crate::shared::firewall::{reloads, replay, tasks};
 use crate::shared::prelude::*;
-use kraftlint_model::firewall::{Action, Firewall, Manager, Rule};
+use kraftlint_model::network::firewall::{Action, Firewall, Manager, Rule};
 
 /// What one script does to firewalls.
 struct Changes {

@@ -12,7 +12,7 @@ use super::reach::{self, Reach};
 use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::Format;
-use kraftlint_model::scripted::DrawnId;
+use kraftlint_model::scripts::machine_setup::DrawnId;
 use kraftlint_model::{Cluster, Clusters};
 use kraftlint_reading::text::Holes as _;
 

@@ -11,7 +11,7 @@ use super::resolved::{self, Folder, ResolvedCommand};
 use super::routines::{PROJECT_NAME, Purpose, Routine, Shell};
 use super::transfers::{self, Transfer};
 use kraftlint_knowledge::script::{self, Input, Word};
-use kraftlint_model::commands::Origin;
+use kraftlint_model::scripts::commands::Origin;
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::by_name;
 use kraftlint_reading::compose::{self, Basis, CommandLine};

@@ -2,8 +2,8 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
-use kraftlint_model::inputs::Takes;
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::node_inputs::Takes;
+use kraftlint_model::diff::subject::Subject;
 use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::Text;
 

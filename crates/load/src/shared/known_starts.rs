@@ -5,7 +5,7 @@ use super::env_writers::WrittenVariables;
 use super::pipelines;
 use super::prelude::*;
 use super::resolved::is_on_host;
-use kraftlint_model::commands::Origin;
+use kraftlint_model::scripts::commands::Origin;
 use kraftlint_model::{DeploymentRef, Platform, Start};
 
 const PROFILES: &str = "COMPOSE_PROFILES";

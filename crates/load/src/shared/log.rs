@@ -1,7 +1,7 @@
 //! What loading has to say about the files themselves. Every stage adds to it.
 
 use kraftlint_model::Unread;
-use kraftlint_model::file_note::FileNote;
+use kraftlint_model::files::note::FileNote;
 use kraftlint_reading::budget::{Budget, beyond};
 use kraftlint_reading::compose::Problem;
 use kraftlint_reading::gap::Gap;
@@ -17,7 +17,7 @@ pub(crate) struct Log {
     /// The places of those among them that are about a client, and not about a node.
     pub(crate) unseen_clients: HashSet<Span>,
     /// Mistakes in the files of Ansible.
-    pub(crate) slips: Vec<kraftlint_model::slip::Slips>,
+    pub(crate) slips: Vec<kraftlint_model::deployments::template_mistakes::Slips>,
     /// What a stage had to leave out.
     pub(crate) unread: Vec<Unread>,
     /// The same for what was beyond a limit. It is always named, whatever else is said about its file.

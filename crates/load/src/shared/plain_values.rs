@@ -16,7 +16,7 @@ use super::env_writers::WrittenVariables;
 use super::prelude::*;
 use super::references::variables_in;
 use super::resolved::variables::Value;
-use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{About, Doubt};
 use kraftlint_reading::compose::{Basis, Start};
 use kraftlint_reading::dotenv;
 

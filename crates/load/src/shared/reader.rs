@@ -18,8 +18,9 @@ use kraftlint_knowledge::image::dockerfile;
 use kraftlint_knowledge::kafka::mention;
 use kraftlint_knowledge::kafka::version::Named;
 use kraftlint_knowledge::script::{self, DropIns, Script};
-use kraftlint_model::commands::Origin;
-use kraftlint_model::{Node, Process, homes};
+use kraftlint_model::files::config_scope;
+use kraftlint_model::scripts::commands::Origin;
+use kraftlint_model::{Node, Process};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::properties::{self, Properties};
 use kraftlint_reading::source::{Content, FileId, Files, ReadError, Role, Sources, Span, path, role_of};
@@ -103,15 +104,15 @@ impl<'a> Reader<'a> {
 
     /// The options that count in a file.
     pub(crate) fn options_in(&self, file: FileId) -> Local<'a> {
-        self.options.at(homes::of_file(&self.sources, file))
+        self.options.at(config_scope::of_file(&self.sources, file))
     }
 
     pub(crate) fn options_of(&self, node: &Node) -> Local<'a> {
-        self.options.at(homes::of_node(&self.sources, node))
+        self.options.at(config_scope::of_node(&self.sources, node))
     }
 
     pub(crate) fn options_of_process(&self, process: &Process) -> Local<'a> {
-        self.options.at(homes::of_process(&self.sources, process))
+        self.options.at(config_scope::of_process(&self.sources, process))
     }
 
     /// Does the text of a file contain any of these words? Comments count, so this only tells whether a file is worth parsing.

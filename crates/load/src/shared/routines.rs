@@ -8,7 +8,7 @@ use super::references::without_tags;
 use super::yaml_fields::{at, nodes_below};
 use super::yaml_parts::{is_command, pairs};
 use kraftlint_knowledge::script::{self, Command, Script, makefile};
-use kraftlint_model::commands::Origin;
+use kraftlint_model::scripts::commands::Origin;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{FileId, Sources, Span, path};
 use kraftlint_reading::text::{HOLE, Text};

@@ -2,7 +2,7 @@
 //!
 //! A file's *setup* is the nearest folder above it that has nodes below it. The file says nothing about other nodes.
 
-use kraftlint_model::folders;
+use kraftlint_model::files::folders;
 use kraftlint_reading::by_name;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::path;

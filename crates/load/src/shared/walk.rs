@@ -26,7 +26,7 @@ use super::prelude::*;
 use kraftlint_knowledge::image::dockerfile::{self, Built};
 use kraftlint_knowledge::image::scripts::mentions_entrypoint;
 use kraftlint_knowledge::script::{Disk, Launch, OwnProgram, ScriptFiles, Shell};
-use kraftlint_model::started::{Called, Started, WholeStart};
+use kraftlint_model::deployments::start_commands::{Called, Started, WholeStart};
 
 /// What a container starts with.
 pub(crate) struct Start<'c> {

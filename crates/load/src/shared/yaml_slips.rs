@@ -2,7 +2,7 @@
 
 use super::prelude::*;
 use super::yaml_fields;
-use kraftlint_model::slip::{Mistake, Slip};
+use kraftlint_model::deployments::template_mistakes::{Mistake, Slip};
 use kraftlint_reading::yaml::{Kind, NodeId, Problem};
 
 /// The keys that replace an earlier one of their mapping.

@@ -7,7 +7,7 @@ use super::outline::Outline;
 use crate::shared::code_search;
 use crate::shared::limit_names::has_limit;
 use crate::shared::prelude::*;
-use kraftlint_model::size_limits::DefaultProducer;
+use kraftlint_model::clients::size_limits::DefaultProducer;
 
 /// What creates a producer, or uses that of Spring.
 const CALLS: [&str; 4] = ["Producer(", "KafkaTemplate<", "KafkaProducer<", "KafkaProducerFactory<"];

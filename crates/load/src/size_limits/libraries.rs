@@ -9,7 +9,7 @@ use super::owner::Owner;
 use crate::shared::limit_names::Name;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_model::size_limits::ForeignKey;
+use kraftlint_model::clients::size_limits::ForeignKey;
 use kraftlint_reading::comments;
 
 struct Library {

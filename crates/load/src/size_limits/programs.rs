@@ -12,7 +12,7 @@ use super::outline::Outline;
 use super::spring::profiles_of_container;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_model::size_limits::Unsure;
+use kraftlint_model::clients::size_limits::Unsure;
 use kraftlint_model::{ClusterRef, DeploymentRef};
 use kraftlint_reading::comments;
 

@@ -17,11 +17,11 @@ use super::topics;
 use crate::group::assign::beside;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use kraftlint_model::doubts::{self, About, Doubt};
-use kraftlint_model::size_limits::{
+use kraftlint_model::clients::size_limits::{
     DefaultProducer, ForeignKey, LikelyProducer, LikelyTopic, LimitUse, NearbyLimits, Reach, SizeLimits,
     Unsure,
 };
+use kraftlint_model::uncertainty::doubts::{self, About, Doubt};
 use kraftlint_model::{ClusterRef, Clusters, LooseLimit};
 
 #[derive(Default)]

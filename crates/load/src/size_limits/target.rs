@@ -10,7 +10,7 @@ use crate::group::assign::unproven::Unproven;
 use crate::group::assign::{advertises_localhost, has_own_machine, is_behind_service};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::hosted;
-use kraftlint_model::size_limits::{Reach, Unsure};
+use kraftlint_model::clients::size_limits::{Reach, Unsure};
 use kraftlint_model::{ClusterRef, Clusters, Platform, Table, cluster_of};
 
 /// With more clusters near it, a program is only compared with those that it names. That keeps the time linear.

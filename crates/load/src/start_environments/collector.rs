@@ -5,7 +5,7 @@ use crate::shared::compose_calls::Handover;
 use crate::shared::prelude::*;
 use crate::shared::resolved::exports::{Export, Exports, Load};
 use crate::shared::resolved::sourced::SourcedFiles;
-use kraftlint_model::start_environment::{StartEnvironment, StartVariable, VariableSource};
+use kraftlint_model::compose::start_environment::{StartEnvironment, StartVariable, VariableSource};
 use kraftlint_reading::source::is_makefile;
 
 /// The environment of one start, as far as it is collected.

@@ -9,7 +9,7 @@ use crate::shared::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::resolved::sourced::SourcedFiles;
 use collector::Collector;
-use kraftlint_model::start_environment::StartEnvironment;
+use kraftlint_model::compose::start_environment::StartEnvironment;
 use kraftlint_model::{DeploymentRef, Platform};
 use kraftlint_reading::compose::{Basis, Start};
 use routes::Routes;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::shared::prelude::*;
 use crate::shared::references::variables_in;
 use crate::shared::resolved::exports::is_name;
-use kraftlint_model::start_environment::VariableUse;
+use kraftlint_model::compose::start_environment::VariableUse;
 
 /// With these, Compose finds the Docker that runs the project.
 const OF_DOCKER: [&str; 4] = ["DOCKER_CERT_PATH", "DOCKER_CONTEXT", "DOCKER_HOST", "DOCKER_TLS_VERIFY"];

@@ -20,7 +20,7 @@ use crate::platform::kubernetes::Manifests;
 use crate::shared::prelude::*;
 use crate::shared::{pipelines, signs, yaml_parts};
 pub(crate) use helm::is_part_of_chart;
-use kraftlint_model::file_note::FileNote;
+use kraftlint_model::files::note::FileNote;
 use kraftlint_model::{Form, Unread};
 use kraftlint_reading::compose::Problem;
 use kraftlint_reading::source::role_of;
@@ -162,8 +162,9 @@ pub(crate) fn without_prose(reader: &Reader<'_>, file: FileId) -> Vec<u8> {
 
 /// `grep node.id`, `$(sed -n s/node.id=//p)` and `word="node.id="` give no key a value.
 fn only_searches(command: &Command) -> bool {
-    let is_bare_key =
-        |value: &Text| kraftlint_model::doubts::KEYS.contains(&value.as_str().trim_matches(['^', '=']));
+    let is_bare_key = |value: &Text| {
+        kraftlint_model::uncertainty::doubts::KEYS.contains(&value.as_str().trim_matches(['^', '=']))
+    };
     match command.program() {
         "egrep" | "grep" | "pgrep" | "rg" => true,
         "awk" => command.is_substituted(),

@@ -7,10 +7,10 @@ use super::pod::Pod;
 use super::resources::{Index, Resources};
 use super::service::Service;
 use super::strimzi::{Strimzi, StrimziCluster};
-use crate::deployment::{Deployment, Platform};
-use crate::node::Node;
+use crate::deployments::deployment::{Deployment, Platform};
+use crate::kafka::node::Node;
+use crate::model::Model;
 use crate::table::ProcessRef;
-use crate::tables::Model;
 use kraftlint_reading::source::path;
 
 impl Model {

@@ -1,8 +1,8 @@
 //! The DNS names of the pods of a StatefulSet.
 
 use super::service::Service;
-use crate::node::Node;
-use crate::tables::Model;
+use crate::kafka::node::Node;
+use crate::model::Model;
 
 impl Model {
     /// The Service in a pod's name such as `kafka-0.kafka`, if it is the StatefulSet's own, but is not headless.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::fixed::{ObjectName, PoolStorage};
-use crate::strimzi_details::StrimziDetails;
+use super::strimzi_details::StrimziDetails;
 use crate::table::NodeRef;
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_knowledge::kubernetes::is_dropped;

@@ -1,6 +1,6 @@
 //! The directories in which a node stores its data.
 
-use crate::node::{Lookup, Node};
+use crate::kafka::node::{Lookup, Node};
 use kraftlint_knowledge::image::LogDirs;
 use kraftlint_knowledge::kafka::setting::{Origin, Setting};
 use kraftlint_reading::source::Span;

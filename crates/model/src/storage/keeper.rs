@@ -2,8 +2,8 @@
 
 use super::dirs::Dir;
 use super::mounts::is_at_or_below;
-use crate::deployment::Process;
-use crate::node::Node;
+use crate::deployments::deployment::Process;
+use crate::kafka::node::Node;
 use kraftlint_knowledge::image::{DataKind, dockerfile};
 use kraftlint_reading::container::{MountKind, MountSource};
 

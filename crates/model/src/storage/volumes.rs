@@ -1,10 +1,10 @@
 //! What is mounted in a container and what is behind it, in one form for pods and other containers.
 
 use super::mounts::provider;
-use crate::deployment::Deployment;
+use crate::deployments::deployment::Deployment;
+use crate::kafka::node::Node;
 use crate::kubernetes::volume::{Backing, PodVolume};
-use crate::node::Node;
-use crate::tables::Model;
+use crate::model::Model;
 use kraftlint_reading::container::{Mount, MountSource};
 use kraftlint_reading::text::{Holes as _, Text};
 

@@ -6,7 +6,7 @@ use kraftlint::fix;
 use kraftlint_checks::diagnostic::{Diagnostic, Safety, Severity};
 use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::{Detail, Settings};
-use kraftlint_model::effective;
+use kraftlint_model::diff::effective;
 use kraftlint_reading::source::MemoryFiles;
 
 use crate::harness::invariants::slips;

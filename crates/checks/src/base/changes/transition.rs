@@ -1,7 +1,7 @@
 //! A cluster between two revisions, and what a step does with its nodes.
 
 use crate::base::context::revision::Revision;
-use kraftlint_model::change::NodeChange;
+use kraftlint_model::diff::change::NodeChange;
 use kraftlint_model::{Model, Node};
 use kraftlint_reading::state::State;
 

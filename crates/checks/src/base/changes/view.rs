@@ -7,7 +7,7 @@ use crate::base::context::Context;
 use crate::base::context::health::Health;
 use crate::base::context::revision::Revision;
 use crate::base::platform::operators::operator_keeps_claims;
-use kraftlint_model::change::{ClusterChange, NodeChange};
+use kraftlint_model::diff::change::{ClusterChange, NodeChange};
 use kraftlint_model::storage::disks::DataDir;
 use kraftlint_model::{Cluster, Clusters, Model, Node};
 use kraftlint_reading::state::State;

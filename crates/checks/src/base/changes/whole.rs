@@ -8,7 +8,7 @@ use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{Code, Deletion};
 use crate::base::finding::Finding;
 use kraftlint_model::Variant;
-use kraftlint_model::change::ClusterChange;
+use kraftlint_model::diff::change::ClusterChange;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::{FileId, Span, path};
 

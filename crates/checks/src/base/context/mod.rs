@@ -17,11 +17,12 @@ use crate::base::nested;
 use crate::base::settings::Settings;
 use crate::base::wording::container::{Wording, wording};
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_model::connections::{self, Connection};
-use kraftlint_model::links::Links;
+use kraftlint_model::files::config_scope;
+use kraftlint_model::network::connections::{self, Connection};
+use kraftlint_model::network::links::Links;
 use kraftlint_model::{
     Aspect, Client, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model,
-    Neighbour, Node, NodeRef, Process, ProcessRef, Table, Topic, cluster_of, homes,
+    Neighbour, Node, NodeRef, Process, ProcessRef, Table, Topic, cluster_of,
 };
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{FileId, Sources, Span};
@@ -72,17 +73,17 @@ impl<'m> Context<'m> {
 
     /// The settings that count for a node.
     pub(crate) fn settings_of(&self, node: &Node) -> &'m Settings {
-        self.settings.at(homes::of_node(self.sources, node))
+        self.settings.at(config_scope::of_node(self.sources, node))
     }
 
     /// The same for a container.
     pub(crate) fn settings_of_process(&self, process: &Process) -> &'m Settings {
-        self.settings.at(homes::of_process(self.sources, process))
+        self.settings.at(config_scope::of_process(self.sources, process))
     }
 
     /// The same for a file.
     pub(crate) fn settings_in(&self, file: FileId) -> &'m Settings {
-        self.settings.at(homes::of_file(self.sources, file))
+        self.settings.at(config_scope::of_file(self.sources, file))
     }
 
     /// Is the file one of a few that the user has picked, and not from a folder with all of them?

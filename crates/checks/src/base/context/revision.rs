@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::context::health::Health;
 use crate::base::diagnostic::{Code, Diagnostic};
 use crate::base::report::Report;
-use kraftlint_model::change::Side;
+use kraftlint_model::diff::change::Side;
 use kraftlint_model::{Clusters, Model};
 use kraftlint_reading::source::Span;
 
@@ -29,7 +29,7 @@ pub struct Revision {
 }
 
 impl Revision {
-    /// Its side of a [comparison](kraftlint_model::change::compare).
+    /// Its side of a [comparison](kraftlint_model::diff::change::compare).
     pub fn side(&self) -> Side<'_> {
         Side { model: &self.model, clusters: &self.clusters }
     }

@@ -4,8 +4,8 @@ use std::ops::Deref;
 
 use crate::base::context::Context;
 use crate::base::platform::operators::id_in_pool;
-use kraftlint_model::change::ClusterChange;
-use kraftlint_model::state::address_of;
+use kraftlint_model::diff::change::ClusterChange;
+use kraftlint_model::snapshots::cluster_state::address_of;
 use kraftlint_model::{Cluster, Node, NodeRef};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::state::{Broker, State};

@@ -13,7 +13,7 @@ use super::mask::HIDDEN;
 use super::own_commands::CREATE_BASELINE;
 use super::{Code, Diagnostic, Effect, Severity};
 use crate::base::path_base::PathBase;
-use kraftlint_model::stage::BASE_ALONE;
+use kraftlint_model::compose::stage::BASE_ALONE;
 use kraftlint_reading::by_name;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::sort::{Order as _, distinct};

@@ -2,7 +2,7 @@
 
 use super::code::Code;
 use kraftlint_model::ClusterRef;
-use kraftlint_model::deletions::{Deletions, LIST};
+use kraftlint_model::diff::accepted_deletions::{Deletions, LIST};
 use kraftlint_reading::source::{File, path};
 
 /// Ends the name of a file that is shown as it was before the change. Its lines are not those of today.

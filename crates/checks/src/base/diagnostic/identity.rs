@@ -60,7 +60,7 @@ impl BaselineIdentity {
 pub(crate) struct AddedStages {
     /// The stored names of those that have the finding.
     pub(crate) names: BTreeSet<String>,
-    /// One of those is [assumed](kraftlint_model::stage::StageKind::Assumed).
+    /// One of those is [assumed](kraftlint_model::compose::stage::StageKind::Assumed).
     pub(crate) is_in_assumed: bool,
     /// Its project has such a stage, whether or not that stage has the finding.
     pub(crate) has_any: bool,

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::task::{Apply, ToolRun};
-use kraftlint_model::health::CheckKind;
+use kraftlint_model::deployments::health_check::CheckKind;
 use kraftlint_model::storage::dirs::Dir;
 use kraftlint_model::{Node, NodeRef};
 use kraftlint_reading::container::Mount;

@@ -1,6 +1,6 @@
 //! The client that a finding is about.
 
-use kraftlint_model::connections::Connection;
+use kraftlint_model::network::connections::Connection;
 use kraftlint_model::{Client, ProcessRef, Tool};
 use kraftlint_reading::source::Span;
 

@@ -1,6 +1,6 @@
 //! What it would do to correct a line that does not work as it is written.
 
-use kraftlint_model::connections::audience::Audience;
+use kraftlint_model::network::connections::audience::Audience;
 
 /// A rule only states this. `run/stakes.rs` decides whether anything is lost.
 #[derive(Debug, Clone)]

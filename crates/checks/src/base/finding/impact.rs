@@ -5,7 +5,7 @@ use crate::base::diagnostic::traits::{FoundingCheck, Harm};
 use crate::base::diagnostic::{Effect, Meta, RefusedBy};
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_model::Node;
-use kraftlint_model::connections::audience::Audience;
+use kraftlint_model::network::connections::audience::Audience;
 use kraftlint_reading::source::Span;
 
 /// The consequences of a problem. They start as those on the rule's page, and the rule refines them.

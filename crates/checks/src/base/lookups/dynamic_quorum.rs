@@ -3,7 +3,7 @@
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::Formatting;
-use kraftlint_model::links::{Barrier, Link, Source, Way};
+use kraftlint_model::network::links::{Barrier, Link, Source, Way};
 
 pub(crate) const VOTERS: &str = "controller.quorum.voters";
 

@@ -2,7 +2,7 @@
 
 use super::voter_lists::is_own_host;
 use crate::base::prelude::*;
-use kraftlint_model::links::initial;
+use kraftlint_model::network::links::initial;
 
 /// Do its `peers` fill every place among the static or initial voters of the `witness`, none of which has its address?
 pub(crate) fn is_extra<'m>(

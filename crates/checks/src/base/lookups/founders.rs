@@ -3,7 +3,7 @@
 
 use super::formats;
 use crate::base::prelude::*;
-use kraftlint_model::links::initial;
+use kraftlint_model::network::links::initial;
 
 /// `None` unless the files show how each controller is formatted.
 pub(crate) fn known<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option<Vec<&'m Node>> {

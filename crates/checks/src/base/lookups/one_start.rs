@@ -1,7 +1,7 @@
 //! Variables of Compose whose values are unknown. Within one start of a project, each of them still has only one value.
 
 use crate::base::prelude::*;
-use kraftlint_model::unknown_variable::UnknownVariable;
+use kraftlint_model::compose::unknown_variable::UnknownVariable;
 
 /// A value with the name of its variable in place of each hole. `None` if a hole has another cause.
 pub(crate) fn with_variables(model: &Model, value: Slice<'_>) -> Option<String> {

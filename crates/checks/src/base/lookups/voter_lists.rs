@@ -3,7 +3,7 @@
 use kraftlint_knowledge::kafka::address::is_loopback;
 use kraftlint_knowledge::kafka::setting::Setting;
 use kraftlint_knowledge::kafka::voter::{Voter, Voters};
-use kraftlint_model::quorum::Address;
+use kraftlint_model::kafka::quorum::Address;
 use kraftlint_model::{Model, Node, Resolved, Through};
 use kraftlint_reading::hash::HashSet;
 

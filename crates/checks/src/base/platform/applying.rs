@@ -8,7 +8,7 @@ use crate::base::prelude::*;
 use crate::base::wording::form::Form;
 use kraftlint_knowledge::kafka::synonyms;
 use kraftlint_knowledge::strimzi;
-use kraftlint_model::inputs::Takes;
+use kraftlint_model::diff::node_inputs::Takes;
 
 /// What becomes of a node, the least first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::wording::form::Form;
 use kraftlint_knowledge::image::LogDirs;
-use kraftlint_model::change::NodeChange;
+use kraftlint_model::diff::change::NodeChange;
 use kraftlint_model::storage::disks::{DataDir, Disk};
 use kraftlint_model::storage::keeper::Keeper;
 use kraftlint_reading::container::MountKind;

@@ -4,7 +4,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_model::VariantKind;
-use kraftlint_model::deployer::Deployer;
+use kraftlint_model::kubernetes::deployer::Deployer;
 use kraftlint_reading::source::Sources;
 
 #[derive(Clone, Copy, PartialEq, Eq)]

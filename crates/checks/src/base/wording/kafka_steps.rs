@@ -17,7 +17,7 @@ use crate::base::platform::rolling::is_erased_by_restart;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_knowledge::script::Format;
-use kraftlint_model::change::NodeChange;
+use kraftlint_model::diff::change::NodeChange;
 use kraftlint_model::storage::disks::DataDir;
 
 const WITHOUT_VOTERS: &str = "--no-initial-controllers";

@@ -4,7 +4,7 @@ use super::form::Form;
 use crate::base::diagnostic::HelpPart;
 use crate::base::finding::advice::{NewProbe, OldTest, ProbeChange};
 use crate::base::prelude::*;
-use kraftlint_model::health::CheckKind;
+use kraftlint_model::deployments::health_check::CheckKind;
 
 const DEFAULT_PORT: u16 = 9092;
 

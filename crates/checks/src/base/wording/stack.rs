@@ -4,7 +4,7 @@ use super::command::{argument, path_or};
 use super::start_variables::{NodeStarts, StartVariables};
 use super::target::seen_from;
 use crate::base::prelude::*;
-use kraftlint_model::launch::StackDeploy;
+use kraftlint_model::compose::launch::StackDeploy;
 use kraftlint_reading::source::Sources;
 
 pub(super) const STOP_SERVICE: &str = "`docker service scale STACK_SERVICE=0`";

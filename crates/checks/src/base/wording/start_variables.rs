@@ -8,7 +8,7 @@ use crate::base::diagnostic::{Secrets, mask};
 use crate::base::english::join_all;
 use crate::base::prelude::*;
 use crate::base::shell_word::quoted;
-use kraftlint_model::start_environment::{StartEnvironment, StartVariable};
+use kraftlint_model::compose::start_environment::{StartEnvironment, StartVariable};
 use kraftlint_reading::source::Sources;
 use kraftlint_reading::text::fits;
 

@@ -6,7 +6,7 @@
 use crate::base::lookups::health_target::{Asked, asked};
 use crate::base::platform::containers::is_named_by_id;
 use crate::base::prelude::*;
-use kraftlint_model::links::asked;
+use kraftlint_model::network::links::asked;
 
 /// A controller whose listener has no host, at a published port.
 struct Nameless<'m> {

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use kraftlint_model::connections::audience::Audience;
+use kraftlint_model::network::connections::audience::Audience;
 
 /// A broker that advertises a certain address.
 struct Advertiser<'m> {

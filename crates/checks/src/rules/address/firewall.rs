@@ -2,7 +2,7 @@
 
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
-use kraftlint_model::firewall::{Action, Loss, Manager, Wall};
+use kraftlint_model::network::firewall::{Action, Loss, Manager, Wall};
 
 pub(super) fn before_controller(node: &Node, port: u16, wall: Wall<'_>) -> Finding {
     let why = "Nodes on other hosts cannot connect to this controller, and without a majority of controllers \

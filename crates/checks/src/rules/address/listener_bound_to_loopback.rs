@@ -4,7 +4,7 @@
 
 use super::sent_astray::Callers;
 use crate::base::prelude::*;
-use kraftlint_model::links::{Barrier, Link, Peers};
+use kraftlint_model::network::links::{Barrier, Link, Peers};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;

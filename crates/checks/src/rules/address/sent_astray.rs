@@ -3,7 +3,7 @@
 use super::for_others;
 use crate::base::finding::Caller;
 use crate::base::prelude::*;
-use kraftlint_model::connections::{Onward, Place};
+use kraftlint_model::network::connections::{Onward, Place};
 
 const ONLY_FIRST: &str =
     "Clients switch to the advertised address after their first connection, and then fail.";

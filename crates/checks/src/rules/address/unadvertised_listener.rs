@@ -2,7 +2,7 @@
 
 use crate::base::advice::assignments::Assignments;
 use crate::base::prelude::*;
-use kraftlint_model::connections::Answer;
+use kraftlint_model::network::connections::Answer;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let start = out.len();

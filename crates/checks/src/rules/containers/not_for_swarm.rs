@@ -2,7 +2,7 @@
 
 use crate::base::lookups::projects::is_only_for_scripts;
 use crate::base::prelude::*;
-use kraftlint_model::launch::{IgnoredKey, IgnoredOption, StackDeploy};
+use kraftlint_model::compose::launch::{IgnoredKey, IgnoredOption, StackDeploy};
 use kraftlint_reading::compose::{ComposeOnly, Feature, Starts};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {

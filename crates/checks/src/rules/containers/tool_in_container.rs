@@ -7,7 +7,7 @@ use super::broken_healthcheck::inherited::{Taken, taken};
 use super::tool_not_in_image::{Misnamed, misnamed};
 use crate::base::lookups::health_target::{Asked, asked, tool};
 use crate::base::prelude::*;
-use kraftlint_model::connections::{Route, on_port};
+use kraftlint_model::network::connections::{Route, on_port};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.iter() {

@@ -1,7 +1,7 @@
 //! KL101, KL116, KL117, KL130, KL216, KL401: a property file that has the address of a container, but another value.
 
 use crate::base::prelude::*;
-use kraftlint_model::selection::Contradiction;
+use kraftlint_model::files::selection::Contradiction;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();

@@ -40,7 +40,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// Makes hints of the findings about clusters that were formatted with the `earlier` files, and are being upgraded.
 pub(crate) fn allow_upgrades(found: &mut [Finding], earlier: &Model, now: &Loaded) {
-    let pairs = std::cell::LazyCell::new(|| kraftlint_model::change::pair(earlier, &now.model));
+    let pairs = std::cell::LazyCell::new(|| kraftlint_model::diff::change::pair(earlier, &now.model));
     for finding in found.iter_mut().filter(|finding| finding.code == Code::KL508) {
         let Some(cluster) = finding.cluster.and_then(|at| now.clusters.get(at)) else { continue };
         let nodes = Vec::from_iter(finding.nodes.iter().filter_map(|at| now.model.node(*at)));

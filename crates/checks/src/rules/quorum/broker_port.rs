@@ -5,7 +5,7 @@
 use crate::base::advice::assignments::Assignments;
 use crate::base::diagnostic::trace;
 use crate::base::prelude::*;
-use kraftlint_model::links::{Barrier, Link};
+use kraftlint_model::network::links::{Barrier, Link};
 
 /// Gives the finding about the `entries` for one voter the corrected list, and a fix for these entries.
 pub(super) fn correct_voter(cx: &OneCluster<'_>, entries: &[&Link<'_>], mut finding: Finding) -> Finding {

@@ -4,7 +4,7 @@
 
 use crate::base::lookups::health_target::{Asked, asked};
 use crate::base::prelude::*;
-use kraftlint_model::connections::{Route, on_port};
+use kraftlint_model::network::connections::{Route, on_port};
 
 const OPTION: &str = "--bootstrap-controller";
 

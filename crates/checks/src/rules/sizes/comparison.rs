@@ -7,7 +7,7 @@ use super::accepted::{Accepted, Cap, UNKNOWN};
 use super::producers::{Basis, Producer};
 use crate::base::lookups::size_limits::{Limit, brokers, smallest};
 use crate::base::prelude::*;
-use kraftlint_model::size_limits::{LikelyTopic, NearbyLimits, Reach, Unsure};
+use kraftlint_model::clients::size_limits::{LikelyTopic, NearbyLimits, Reach, Unsure};
 
 pub(super) const SOCKET_LIMIT: &str = "socket.request.max.bytes";
 

@@ -4,7 +4,7 @@ use crate::base::lookups::client_limits::{DEFAULT_BUFFER, DEFAULT_REQUEST, MAX_R
 use crate::base::lookups::size_limits::number;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_model::size_limits::{LikelyProducer, LimitUse, Reach};
+use kraftlint_model::clients::size_limits::{LikelyProducer, LimitUse, Reach};
 
 /// One producer, or several that share the line with their limit.
 pub(super) struct Producer<'m> {

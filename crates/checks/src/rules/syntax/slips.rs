@@ -1,7 +1,7 @@
 //! KL001, KL002, KL003, KL008, KL022, KL675: mistakes in the files of Ansible, Helm and Kustomize.
 
 use crate::base::prelude::*;
-use kraftlint_model::slip::{Mistake, NameKind, Slip};
+use kraftlint_model::deployments::template_mistakes::{Mistake, NameKind, Slip};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut nodes: HashMap<&str, Vec<&Node>> = HashMap::default();

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use super::missing_cluster_id_variable::MissingClusterId;
 use crate::base::prelude::*;
-use kraftlint_model::launch::StackDeploy;
+use kraftlint_model::compose::launch::StackDeploy;
 use kraftlint_reading::{comments, dotenv};
 
 /// A finding for each unset variable of a project, with all its places.

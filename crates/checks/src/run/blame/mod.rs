@@ -20,7 +20,8 @@ use crate::base::lookups::outliers;
 use crate::base::lookups::outliers::outlier::{EarlierIds, Outlier};
 use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::prelude::*;
-use kraftlint_model::{Clusters, change};
+use kraftlint_model::Clusters;
+use kraftlint_model::diff::change;
 use repair::{Repair, SharedLines, without_derived};
 use wrong_file::Files;
 

@@ -15,7 +15,7 @@ use crate::rules::files::partly_seen::{reported::Reported, skipped};
 use crate::run::table;
 use crate::run::unparsed::Unparsed;
 use kraftlint_model::Clusters;
-use kraftlint_model::doubts::Doubt;
+use kraftlint_model::uncertainty::doubts::Doubt;
 
 const ANOTHER_FAULT: &str =
     "this value looks wrong, but the files do not prove that Kafka gets it as written";
@@ -31,7 +31,7 @@ fn checks() -> &'static [&'static Founding] {
         let relied_on = all.iter().flat_map(|row| row.relies_on.keys).copied();
         debug_assert_eq!(
             distinct(relied_on),
-            kraftlint_model::doubts::KEYS,
+            kraftlint_model::uncertainty::doubts::KEYS,
             "loading must look for each of these keys"
         );
         all

@@ -10,7 +10,7 @@ use crate::base::prelude::*;
 use crate::base::wording::supply;
 use crate::run::founding::barriers;
 use kraftlint_knowledge::neighbour::variables::is_message_size_limit;
-use kraftlint_model::doubts::{About, Cause, Doubt, Target};
+use kraftlint_model::uncertainty::doubts::{About, Cause, Doubt, Target};
 
 const META: &str = "meta.properties";
 const CLUSTER_ID: &str = "cluster.id";

@@ -16,8 +16,8 @@ use crate::run::report::outside;
 use crate::run::report::routes::Routes;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_knowledge::kafka::version::Release;
-use kraftlint_model::doubts::{Doubt, Target};
-use kraftlint_model::links::Links;
+use kraftlint_model::network::links::Links;
+use kraftlint_model::uncertainty::doubts::{Doubt, Target};
 use kraftlint_model::{Deployed as _, Evidence, Loaded, Table};
 use kraftlint_reading::source::Sources;
 

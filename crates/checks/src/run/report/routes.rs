@@ -5,10 +5,11 @@ use crate::base::lookups::calls::{Call, Side};
 use crate::base::lookups::health_target::{Asked, asked};
 use crate::base::prelude::*;
 use crate::base::report;
-use kraftlint_model::connections::{Answer, Wanted, answer_to_probe};
-use kraftlint_model::health::HealthCheck;
-use kraftlint_model::links::{Barrier, Link, Links, Way};
-use kraftlint_model::{BootstrapRef, Clusters, NodeRef, Table, cluster_of, connections};
+use kraftlint_model::deployments::health_check::HealthCheck;
+use kraftlint_model::network::connections;
+use kraftlint_model::network::connections::{Answer, Wanted, answer_to_probe};
+use kraftlint_model::network::links::{Barrier, Link, Links, Way};
+use kraftlint_model::{BootstrapRef, Clusters, NodeRef, Table, cluster_of};
 
 /// To how many others the connections of a node are shown.
 const FEW: usize = 16;

@@ -1,7 +1,7 @@
 //! Which stage a finding is about, and whether its overlay is the file to change.
 
 use crate::base::prelude::*;
-use kraftlint_model::stage::Stage;
+use kraftlint_model::compose::stage::Stage;
 
 /// The stage that a finding is about.
 pub(crate) fn stage_of<'m>(cx: &Context<'m>, finding: &Finding) -> Option<&'m Stage> {

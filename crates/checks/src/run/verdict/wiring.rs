@@ -1,7 +1,7 @@
 //! What the verdict keeps of a cluster's links while the findings are weighed.
 
 use crate::base::prelude::*;
-use kraftlint_model::links::{Barrier, Gap, Link, Links, Source, Way};
+use kraftlint_model::network::links::{Barrier, Gap, Link, Links, Source, Way};
 
 /// The same lists as in [`Links`], without their texts.
 pub(crate) struct Wiring {

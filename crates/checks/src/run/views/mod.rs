@@ -16,7 +16,7 @@ use crate::base::settings::Settings;
 use crate::run::founding::judgements::Judgements;
 use crate::run::founding::saved::ShownBySource;
 use crate::run::search;
-use kraftlint_model::finished::View;
+use kraftlint_model::snapshots::nodes::View;
 use kraftlint_model::{Clusters, Loaded};
 use kraftlint_reading::source::Sources;
 

@@ -4,7 +4,7 @@ use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::{comparable, effective};
 use crate::rules::state::values::{canonical, dynamic_setting, in_files, in_state, real_setting};
-use kraftlint_model::state::address_of;
+use kraftlint_model::snapshots::cluster_state::address_of;
 use kraftlint_reading::state::State;
 
 /// The state may be older than the earlier files, so each finding only goes down by one step.

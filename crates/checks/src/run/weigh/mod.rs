@@ -20,7 +20,7 @@ use std::cell::OnceCell;
 use crate::base::prelude::*;
 use crate::base::report::FoundingCheck;
 use kraftlint_model::Clusters;
-use kraftlint_model::doubts::{About, Cause, Doubt, Program, Target};
+use kraftlint_model::uncertainty::doubts::{About, Cause, Doubt, Program, Target};
 use plain_starts::is_of_plain_start;
 
 /// Lowers each finding according to the doubt that limits its severity most.

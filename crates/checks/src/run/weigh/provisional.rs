@@ -2,7 +2,7 @@
 
 use crate::base::diagnostic::deletion::EARLIER;
 use crate::base::prelude::*;
-use kraftlint_model::doubts::{About, Cause, Target};
+use kraftlint_model::uncertainty::doubts::{About, Cause, Target};
 use kraftlint_reading::source::Sources;
 
 /// Whether it is about a value that does not parse, or about a host or a voter that does not exist. Examples have these on purpose.

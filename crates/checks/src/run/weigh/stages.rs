@@ -3,8 +3,8 @@
 use super::unset;
 use crate::base::prelude::*;
 use kraftlint_model::Clusters;
-use kraftlint_model::doubts::{About, Doubt, Program};
-use kraftlint_model::stage::{Stage, StageKind};
+use kraftlint_model::compose::stage::{Stage, StageKind};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Program};
 use kraftlint_reading::by_name::is_base_file;
 use kraftlint_reading::compose::Basis;
 

@@ -1,7 +1,7 @@
 //! Whether a finding rests on a setting that is not in the files.
 
 use crate::base::prelude::*;
-use kraftlint_model::doubts::{About, Doubt, Program, Target};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Program, Target};
 
 /// Does it name a key that is not set, or point at the program for lack of a better place?
 pub(super) fn is_needed(finding: &Finding, program: Program, model: &Model) -> bool {

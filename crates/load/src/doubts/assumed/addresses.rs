@@ -4,7 +4,7 @@ use crate::group::grouping;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use kraftlint_model::Clusters;
-use kraftlint_model::doubts::{About, Doubt, Doubts, Target};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
 
 pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;

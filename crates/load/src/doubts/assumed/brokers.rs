@@ -3,7 +3,7 @@
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use kraftlint_model::Clusters;
-use kraftlint_model::doubts::{About, Doubt, Doubts, Target};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
 
 const TEXT: &str = "If the cluster has other brokers, pass their files to kraftlint too.";
 

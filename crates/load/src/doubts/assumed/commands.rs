@@ -4,7 +4,7 @@ use std::cell::LazyCell;
 
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use kraftlint_model::doubts::{About, Doubt, Doubts, Target};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::text::Holes as _;
 

@@ -2,7 +2,7 @@
 
 use crate::shared::search::Search;
 use kraftlint_knowledge::kafka::setting::Origin;
-use kraftlint_model::doubts::{About, Cause, Doubt, Doubts, Target};
+use kraftlint_model::uncertainty::doubts::{About, Cause, Doubt, Doubts, Target};
 use kraftlint_model::{Aspect, BuildSource, Clusters, Model, Node};
 
 pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {

@@ -3,7 +3,7 @@
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use kraftlint_model::Clusters;
-use kraftlint_model::doubts::{About, Doubt, Doubts, Target};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
 
 pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
     let Search { reader, model, .. } = search;

@@ -3,7 +3,7 @@
 use crate::shared::assumed::Provisional;
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
-use kraftlint_model::doubts::{About, Doubt, Doubts, Target};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
 use kraftlint_model::{Aspect, Clusters};
 
 /// These decide what a node is, and so what each of its other settings means.

@@ -3,7 +3,7 @@
 use crate::shared::prelude::*;
 use crate::shared::search::Search;
 use kraftlint_knowledge::kafka::catalog::{self, Scope};
-use kraftlint_model::doubts::{About, Doubt, Doubts, Program, Target};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Program, Target};
 use kraftlint_model::{Cluster, Clusters};
 
 /// An image with this prefix passes all such variables on to Kafka.

@@ -7,7 +7,7 @@ use crate::shared::prelude::*;
 use crate::shared::resolved::variables::Value;
 use crate::shared::search::Search;
 use kraftlint_model::DeploymentRef;
-use kraftlint_model::doubts::{About, Doubt, Doubts, Target};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
 use kraftlint_reading::compose::{Basis, Starts};
 use kraftlint_reading::text::HOLE;
 

@@ -6,7 +6,7 @@ use super::settings::no_others;
 use super::start_variables::{set_by_missing_env_files, set_by_start_scripts};
 use crate::doubts::notes::{Notes, Whom};
 use crate::shared::prelude::*;
-use kraftlint_model::doubts::{About, Doubt, Doubts, Program, Target};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Program, Target};
 use kraftlint_model::{Form, cluster_of};
 
 /// What scripts and templates change a file with.

@@ -4,7 +4,7 @@ use crate::doubts::keys;
 use crate::doubts::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use kraftlint_model::doubts::KEYS;
+use kraftlint_model::uncertainty::doubts::KEYS;
 
 /// They only look at what they are given.
 const READERS: [&str; 10] = ["", "[", "[[", "curl", "egrep", "grep", "kafkacat", "kcat", "rg", "test"];

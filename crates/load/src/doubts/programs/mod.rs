@@ -11,7 +11,7 @@ use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::platform::kubernetes::commands::Call;
 use crate::shared::prelude::*;
 use crate::shared::resolved::BareCommand;
-use kraftlint_model::commands::Origin;
+use kraftlint_model::scripts::commands::Origin;
 use kraftlint_reading::text::HOLE;
 
 pub(super) fn find(notes: &mut Notes<'_>) {

@@ -2,7 +2,7 @@
 
 use crate::doubts::notes::{Aspect, Cause, Doubt, Notes, Whom};
 use crate::shared::prelude::*;
-use kraftlint_model::doubts::About;
+use kraftlint_model::uncertainty::doubts::About;
 use kraftlint_reading::text::HOLE;
 
 pub(super) fn change(notes: &mut Notes<'_>, command: &Command) {

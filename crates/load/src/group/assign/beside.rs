@@ -5,7 +5,7 @@ use super::unproven::Unproven;
 use super::{Near, one};
 use crate::group::grouping;
 use crate::shared::prelude::*;
-use kraftlint_model::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{About, Doubt};
 use kraftlint_model::{ClientKind, ClusterRef, Clusters, TopicFile};
 
 pub(super) struct Beside<'m> {

@@ -4,7 +4,7 @@ use crate::group::grouping;
 use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
 use kraftlint_model::Topic;
-use kraftlint_model::doubts::{About, Doubt, Target};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Target};
 
 /// The servers that topics get if their scripts run with the defaults, by the span of the command.
 pub(super) fn default_servers(sources: &Sources, model: &Model) -> HashMap<Span, Text> {

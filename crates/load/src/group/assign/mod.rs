@@ -20,9 +20,10 @@ use declared::Declared;
 use default_servers::{default_servers, doubt_about_default, doubt_despite_default};
 use formats::{Formats, Target};
 use kraftlint_knowledge::kafka::hosted;
+use kraftlint_model::uncertainty::doubts;
 use kraftlint_model::{
     BootstrapRef, Cluster, ClusterRef, Clusters, DeploymentRef, Resolved, Runner, Table, Through, Topic,
-    cluster_of, doubts,
+    cluster_of,
 };
 use kraftlint_reading::by_name::home;
 use stages::{Siblings, User};

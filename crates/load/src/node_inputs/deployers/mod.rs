@@ -14,7 +14,7 @@ use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use crate::shared::signs::OPERATOR_KINDS;
 use kraftlint_model::Platform;
-use kraftlint_model::inputs::{Part, Parts, Takes};
+use kraftlint_model::diff::node_inputs::{Part, Parts, Takes};
 
 pub(super) fn find(
     opener: &Opener<'_>,

@@ -9,7 +9,7 @@ use crate::platform::kubernetes::kustomize::{components, entries};
 use crate::platform::kubernetes::objects::{Object, Objects, is_kustomization};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use kraftlint_model::inputs::{Content, Part, Parts, Takes};
+use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};
 
 /// These say when and how patiently something is applied, or they are for people.
 const HARMLESS: [&str; 20] = [

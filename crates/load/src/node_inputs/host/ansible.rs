@@ -6,8 +6,8 @@ use super::{add_file, add_marks, add_value, is_for_others, paths_of, starts};
 use crate::node_inputs::files::Opener;
 use crate::shared::delivery::{Delivery, Item};
 use crate::shared::prelude::*;
-use kraftlint_model::inputs::{Content, ENCRYPTED, Part, Parts, Takes};
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::node_inputs::{Content, ENCRYPTED, Part, Parts, Takes};
+use kraftlint_model::diff::subject::Subject;
 
 pub(in crate::node_inputs) fn add(
     opener: &Opener<'_>,

@@ -6,7 +6,7 @@ use super::{add_file, is_for_others, paths_in, paths_of, starts};
 use crate::node_inputs::files::Opener;
 use crate::shared::prelude::*;
 use crate::shared::signs;
-use kraftlint_model::inputs::{Parts, Takes};
+use kraftlint_model::diff::node_inputs::{Parts, Takes};
 use kraftlint_reading::comments;
 use kraftlint_reading::source::is_cloud_config;
 

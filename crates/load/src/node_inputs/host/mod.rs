@@ -6,8 +6,8 @@ mod starts;
 
 use crate::shared::delivery::Mark;
 use crate::shared::prelude::*;
-use kraftlint_model::inputs::{Content, Part, Parts, Takes};
-use kraftlint_model::subject::{Route, Subject};
+use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};
+use kraftlint_model::diff::subject::{Route, Subject};
 
 /// Adds a value to those of a subject.
 fn add_value(parts: &mut Parts, subject: Subject, value: &Text, takes: Takes) {

@@ -4,8 +4,8 @@ use super::{add_marks, add_value};
 use crate::shared::delivery::Mark;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::ServerStart;
-use kraftlint_model::inputs::{Parts, Takes};
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::node_inputs::{Parts, Takes};
+use kraftlint_model::diff::subject::Subject;
 
 /// The starts of the keys that say when systemd starts and stops a service, and not what it runs with.
 const WITHOUT_RESTART: [&str; 12] = [

@@ -9,7 +9,7 @@ use crate::platform::kubernetes::objects::Objects;
 use crate::shared::pipelines;
 use crate::shared::prelude::*;
 use crate::shared::routines::Purpose;
-use kraftlint_model::unfollowed::Reason;
+use kraftlint_model::diff::unfollowed_lines::Reason;
 use kraftlint_reading::source::role_of;
 
 pub(super) struct Followed<'f> {

@@ -21,7 +21,7 @@ use assignments::Assignments;
 use compose::{Caller, Nodes, Projects};
 use data::DataNames;
 use followed::Followed;
-use kraftlint_model::unfollowed::{Line, Reason, SearchedFile, Unfollowed};
+use kraftlint_model::diff::unfollowed_lines::{Line, Reason, SearchedFile, Unfollowed};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::comments;
 use kraftlint_reading::words::is_listed;
@@ -105,7 +105,9 @@ fn may_have_commands(file: &str) -> bool {
     let is_for_people = starts_with_any(name, &["CHANGELOG", "LICENSE", "NOTES", "README"])
         || (by_name::is_sample(name) && !by_name::is_template(name) && !by_name::has_commands(name));
     let is_ours = name.trim_start_matches('.').starts_with("kraftlint")
-        || file.split('/').any(|folder| matches!(folder, kraftlint_model::finished::FOLDER | "kafka-state"));
+        || file
+            .split('/')
+            .any(|folder| matches!(folder, kraftlint_model::snapshots::nodes::FOLDER | "kafka-state"));
 
     !is_for_people && !is_ours && !is_listed(extension, WITHOUT_COMMANDS)
 }

@@ -1,7 +1,7 @@
 //! Finds the comments that accept an edit which no rule can judge, in files of any format.
 
 use crate::shared::delivery::digest;
-use kraftlint_model::unfollowed::Review;
+use kraftlint_model::diff::unfollowed_lines::Review;
 use kraftlint_reading::source::MARK;
 
 const RULE: [&str; 2] = ["KL903", "partly-seen"];

@@ -12,7 +12,7 @@ use crate::platform::machines::Machines;
 use crate::shared::delivery::{Delivery, Item};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::version::Named;
-use kraftlint_model::inputs::Takes;
+use kraftlint_model::diff::node_inputs::Takes;
 use kraftlint_model::{Evidence, Host, Witness};
 use kraftlint_reading::jinja::{Evaluator, Value};
 

@@ -9,7 +9,7 @@ use super::run::{Context, Run};
 use super::variables::Layer;
 use crate::shared::delivery::Item;
 use crate::shared::prelude::*;
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::subject::Subject;
 use kraftlint_reading::jinja::{Scope as _, Value};
 
 /// The first words of the names of its variables, without those that only steer a run, such as `deployment`.

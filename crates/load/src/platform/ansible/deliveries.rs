@@ -11,8 +11,8 @@ use crate::shared::delivery::{Delivery, Item};
 use crate::shared::prelude::*;
 use crate::shared::signs;
 use kraftlint_knowledge::script::harm;
-use kraftlint_model::inputs::Takes;
-use kraftlint_model::subject::{Route, Subject, TaskEffect};
+use kraftlint_model::diff::node_inputs::Takes;
+use kraftlint_model::diff::subject::{Route, Subject, TaskEffect};
 use kraftlint_reading::jinja::{Filled, Value};
 use kraftlint_reading::text::HOLE;
 

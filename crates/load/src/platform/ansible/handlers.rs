@@ -9,7 +9,7 @@ use super::restarts::Effect;
 use super::run::{Context, Hosts, Run};
 use crate::shared::delivery::{Item, digest};
 use crate::shared::prelude::*;
-use kraftlint_model::handlers::{Outcome, Restart};
+use kraftlint_model::diff::ansible_handlers::{Outcome, Restart};
 use kraftlint_reading::jinja::{Filled, Value};
 use kraftlint_reading::text::HOLE;
 

@@ -4,8 +4,8 @@ use super::run::{Context, Run};
 use super::variables::is_set_by_ansible;
 use crate::shared::delivery::{Item, Mark};
 use crate::shared::prelude::*;
-use kraftlint_model::inputs::ENCRYPTED;
-use kraftlint_model::subject::Subject;
+use kraftlint_model::diff::node_inputs::ENCRYPTED;
+use kraftlint_model::diff::subject::Subject;
 use kraftlint_reading::jinja::{Scope as _, Value};
 use kraftlint_reading::text::HOLE;
 

@@ -63,7 +63,7 @@ use crate::shared::prelude::*;
 use crate::shared::{signs, yaml_slips};
 use beside::Played;
 use inventory::Inventory;
-use kraftlint_model::slip::{Slip, Slips};
+use kraftlint_model::deployments::template_mistakes::{Slip, Slips};
 use kraftlint_model::{Host, Variant, VariantKind};
 use kraftlint_reading::budget::Budget;
 use repository::{Goal, Repository};

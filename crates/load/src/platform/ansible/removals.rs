@@ -6,7 +6,7 @@ use super::task::{Chance, Module, Task};
 use crate::shared::delivery::{Delivery, Item};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::harm;
-use kraftlint_model::inputs::Takes;
+use kraftlint_model::diff::node_inputs::Takes;
 use kraftlint_reading::jinja::Value;
 
 impl Run<'_, '_, '_> {

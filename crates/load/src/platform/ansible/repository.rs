@@ -9,7 +9,7 @@ use super::variables::Layer;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::signs;
-use kraftlint_model::slip::Slip;
+use kraftlint_model::deployments::template_mistakes::Slip;
 use kraftlint_reading::budget::Limit;
 use kraftlint_reading::jinja::Value;
 use kraftlint_reading::text::HOLE;

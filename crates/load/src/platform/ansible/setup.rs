@@ -4,7 +4,7 @@ use super::task::Chance;
 use crate::shared::delivery::Delivery;
 use crate::shared::firewall::changes::Step;
 use crate::shared::prelude::*;
-use kraftlint_model::handlers::Outcome;
+use kraftlint_model::diff::ansible_handlers::Outcome;
 use kraftlint_reading::jinja::{Filled, Missing, Traced, Value};
 
 #[derive(Default)]

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use super::{Started, nodes};
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
-use kraftlint_model::stage::{Recorded, Stages};
+use kraftlint_model::compose::stage::{Recorded, Stages};
 use kraftlint_reading::compose::{Basis, Start, stage_in};
 
 /// An earlier start, with its project.

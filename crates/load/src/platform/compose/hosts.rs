@@ -6,7 +6,7 @@ use super::stages::{self, Shared};
 use super::{Started, nodes};
 use crate::platform::copies;
 use crate::shared::prelude::*;
-use kraftlint_model::stage::{Stage, StageKind};
+use kraftlint_model::compose::stage::{Stage, StageKind};
 use kraftlint_model::{DeploymentRef, Host};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::compose::{Basis, Project, stage_in};

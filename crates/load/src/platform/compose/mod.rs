@@ -19,7 +19,7 @@ use std::sync::Arc;
 use super::docker;
 use crate::shared::prelude::*;
 use env_examples::EnvExamples;
-use kraftlint_model::stage::Stage;
+use kraftlint_model::compose::stage::Stage;
 use kraftlint_model::{DeploymentRef, Host, Platform};
 use kraftlint_reading::compose::{self, Basis, Command, Known, Problem, Project, Start, Starts};
 use kraftlint_reading::source::ReadError;

@@ -6,8 +6,8 @@ use super::{Started, hosts, nodes, stages};
 use crate::shared::plain_values::{self, CallIndex, KnownStarts, Source};
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
-use kraftlint_model::doubts::About;
-use kraftlint_model::stage::{ReplacedValues, Stage, StageKind};
+use kraftlint_model::compose::stage::{ReplacedValues, Stage, StageKind};
+use kraftlint_model::uncertainty::doubts::About;
 use kraftlint_reading::compose::{Basis, Start};
 
 /// The name of its stage, or the end of that name if its files have several.

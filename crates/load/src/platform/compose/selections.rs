@@ -1,7 +1,7 @@
 //! Which services of different profiles run at the same time.
 
 use crate::shared::prelude::*;
-use kraftlint_model::stage::Selection;
+use kraftlint_model::compose::stage::Selection;
 use kraftlint_reading::compose::{Basis, Project, Start, Starts};
 
 /// Each way in which the profiles of a project are switched on. Empty if it has none.

@@ -3,7 +3,7 @@
 use super::{Started, nodes};
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
-use kraftlint_model::stage::{BASE_ALONE, Stage, StageKind};
+use kraftlint_model::compose::stage::{BASE_ALONE, Stage, StageKind};
 use kraftlint_reading::compose::{Basis, Start, is_default_file, stage_in};
 use kraftlint_reading::sort::Union;
 

@@ -84,5 +84,5 @@ fn is_template(name: &str) -> bool {
 
 /// The folder whose files a script works with.
 fn home(script: &str) -> &str {
-    kraftlint_model::folders::setup(script, |_| true)
+    kraftlint_model::files::folders::setup(script, |_| true)
 }

@@ -10,7 +10,7 @@ use super::{ordinals, updates, validation};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use kraftlint_knowledge::schema::Type;
-use kraftlint_model::admission::{BadValue, Fault};
+use kraftlint_model::kubernetes::updates::{BadValue, Fault};
 use kraftlint_reading::size::Units;
 
 const LONGEST_CONTAINER_PORT: usize = 15;

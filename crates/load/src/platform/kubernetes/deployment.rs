@@ -9,8 +9,8 @@ use super::workload::{Workload, is_kafka};
 use super::{bad_values, network_policies, operators, ordinals, pods, processes, updates, validation};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour;
-use kraftlint_model::admission::Admission;
-use kraftlint_model::doubts::{Cause, Doubt};
+use kraftlint_model::kubernetes::updates::Admission;
+use kraftlint_model::uncertainty::doubts::{Cause, Doubt};
 use kraftlint_model::{Aspect, Phase, Platform, Resources, Unread};
 
 pub(super) fn read<'m>(

@@ -6,7 +6,7 @@ use super::objects::{Object, Objects, is_kustomization};
 use crate::shared::prelude::*;
 use crate::shared::{signs, yaml_slips};
 use kraftlint_knowledge::spelling;
-use kraftlint_model::slip::{NameKind, Slip, Slips};
+use kraftlint_model::deployments::template_mistakes::{NameKind, Slip, Slips};
 
 const FIELDS: &str = "\
     apiVersion bases buildMetadata commonAnnotations commonLabels components configMapGenerator \

@@ -49,7 +49,7 @@ use applied::without_kustomize::OtherAppliers;
 use charts::Charts;
 use commands::Commands;
 use groups::Everywhere;
-use kraftlint_model::doubts::{Cause, Target};
+use kraftlint_model::uncertainty::doubts::{Cause, Target};
 use kraftlint_model::{Aspect, Operator, Platform};
 use kraftlint_reading::budget::Budget;
 use kustomize::Overlays;

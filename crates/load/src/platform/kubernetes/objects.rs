@@ -7,7 +7,7 @@ use std::ops::Range;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use kraftlint_knowledge::bitnami_chart::Version;
-use kraftlint_model::applied::Deployer;
+use kraftlint_model::kubernetes::applied::Deployer;
 use kraftlint_reading::parallel;
 use kraftlint_reading::source::File;
 use kraftlint_reading::text::Encoding;

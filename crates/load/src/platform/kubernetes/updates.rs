@@ -11,7 +11,7 @@ use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use kraftlint_knowledge::kubernetes::decoded;
 use kraftlint_model::Field;
-use kraftlint_model::admission::{FixedObject, Updates};
+use kraftlint_model::kubernetes::updates::{FixedObject, Updates};
 
 /// By the name of the workload, or of the resource that Confluent's operator makes one of.
 pub(super) fn read<'m>(

@@ -3,7 +3,7 @@
 use crate::shared::compose_calls::{ComposeCall, path_in};
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
-use kraftlint_model::launch::StartOptions;
+use kraftlint_model::compose::launch::StartOptions;
 use kraftlint_reading::compose;
 
 /// A project is known by its first file.

@@ -6,7 +6,7 @@ use crate::platform::{compose, docker};
 use crate::shared::prelude::*;
 use crate::shared::routines::PROJECT_NAME;
 use kraftlint_model::Platform;
-use kraftlint_model::launch::{Disks, StartOptions};
+use kraftlint_model::compose::launch::{Disks, StartOptions};
 use kraftlint_reading::compose::Start;
 use kraftlint_reading::text::Holes as _;
 

@@ -8,7 +8,7 @@ use crate::shared::compose_calls::{ComposeCall, RoutineCalls};
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::{known_starts, plain_values};
-use kraftlint_model::launch::StackDeploy;
+use kraftlint_model::compose::launch::StackDeploy;
 use kraftlint_model::{DeploymentRef, Platform};
 use kraftlint_reading::compose::{self, Basis, ComposeOnly, Creates, Feature, Start};
 use kraftlint_reading::dotenv;

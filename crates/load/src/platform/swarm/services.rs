@@ -5,8 +5,8 @@
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use kraftlint_model::launch::{IgnoredKey, IgnoredOption};
-use kraftlint_model::swarm::host_network;
+use kraftlint_model::compose::launch::{IgnoredKey, IgnoredOption};
+use kraftlint_model::compose::swarm::host_network;
 use kraftlint_model::{EndpointKind, Instance, Networking};
 use kraftlint_reading::compose::{MODE_WITH_NETWORKS, NAME_WITH_REPLICAS, Problem};
 

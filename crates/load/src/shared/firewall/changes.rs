@@ -1,7 +1,7 @@
 //! What one task or command does to a firewall.
 
 use crate::shared::prelude::*;
-use kraftlint_model::firewall::{Action, Manager, Rule};
+use kraftlint_model::network::firewall::{Action, Manager, Rule};
 
 #[derive(Clone)]
 pub(crate) struct Step {

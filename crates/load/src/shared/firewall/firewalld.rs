@@ -3,7 +3,7 @@
 use super::changes::{Change, Entry, Kind, Store};
 use super::values::{Options, for_addresses, for_ports, is_numeric, is_true, lost, may_be_tcp};
 use crate::shared::prelude::*;
-use kraftlint_model::firewall::{Action, Loss, Rule};
+use kraftlint_model::network::firewall::{Action, Loss, Rule};
 use kraftlint_reading::text::Holes as _;
 
 /// What a zone can have, as the options of the command call it.

@@ -3,7 +3,7 @@
 //! A reload of firewalld activates the permanent rules before it, and drops the runtime rules that were not saved.
 
 use super::changes::{Change, Entry, Kind, Step, Store};
-use kraftlint_model::firewall::{Action, Loss, Manager, Rule};
+use kraftlint_model::network::firewall::{Action, Loss, Manager, Rule};
 
 /// `is_final`: no reload follows these steps. Otherwise it is unknown whether the last permanent rules take effect.
 pub(crate) fn settle(steps: &mut [Step], is_final: bool) {

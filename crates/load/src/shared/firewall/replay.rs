@@ -3,7 +3,7 @@
 use super::changes::{Change, Entry, Kind, OUTGOING, Step, opposites};
 use super::zones;
 use crate::shared::prelude::*;
-use kraftlint_model::firewall::{Action, Firewall, Loss, Manager, Rule};
+use kraftlint_model::network::firewall::{Action, Firewall, Loss, Manager, Rule};
 use kraftlint_reading::text::Holes as _;
 
 /// The firewalls that are on in the end.

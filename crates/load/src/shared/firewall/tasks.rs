@@ -3,7 +3,7 @@
 use super::changes::{self, Change, Step, steps};
 use super::{firewalld, ufw};
 use crate::shared::prelude::*;
-use kraftlint_model::firewall::Manager;
+use kraftlint_model::network::firewall::Manager;
 use kraftlint_reading::jinja::Value;
 
 /// A command, a path or the name of a role may only concern a firewall if it has one of these.

@@ -3,7 +3,7 @@
 use super::changes::{Change, Entry, Kind, OUTGOING, Store};
 use super::values::{Options, for_addresses, for_ports, is_numeric, is_true, lost, may_be_tcp, network};
 use crate::shared::prelude::*;
-use kraftlint_model::firewall::{Action, Loss, Rule};
+use kraftlint_model::network::firewall::{Action, Loss, Rule};
 use kraftlint_reading::text::Holes as _;
 
 /// The parts of a rule. Those that it does not have are empty.

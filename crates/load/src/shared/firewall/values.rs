@@ -3,7 +3,7 @@
 use std::net::{Ipv4Addr, Ipv6Addr};
 use std::ops::RangeInclusive;
 
-use kraftlint_model::firewall::{Action, Addresses, Loss, Rule};
+use kraftlint_model::network::firewall::{Action, Addresses, Loss, Rule};
 use kraftlint_reading::text::Holes as _;
 
 /// How the names of services and profiles start that have no port of Kafka.

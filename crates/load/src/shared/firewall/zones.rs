@@ -4,7 +4,7 @@
 
 use super::changes::{Change, Entry, Kind};
 use crate::shared::prelude::*;
-use kraftlint_model::firewall::{Action, Rule};
+use kraftlint_model::network::firewall::{Action, Rule};
 
 /// The zones that come with firewalld, and only let a few services in.
 const STRICT: [&str; 8] = ["block", "dmz", "drop", "external", "home", "internal", "public", "work"];

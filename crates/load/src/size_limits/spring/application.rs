@@ -12,7 +12,7 @@ use crate::size_limits::mention::KEY;
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_knowledge::neighbour::{Program, SPRING};
 use kraftlint_model::ClientKind;
-use kraftlint_model::size_limits::LimitUse;
+use kraftlint_model::clients::size_limits::LimitUse;
 
 /// The `application*` files in one folder.
 pub(crate) struct SpringApplication {

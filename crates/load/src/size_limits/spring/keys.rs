@@ -9,7 +9,7 @@ use crate::size_limits::mention::{KEY, Mention};
 use crate::size_limits::mentions;
 use crate::size_limits::owner::Owner;
 use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_model::size_limits::ForeignKey;
+use kraftlint_model::clients::size_limits::ForeignKey;
 
 /// What becomes of a key in the files or variables of an application.
 pub(crate) enum KeyUse {

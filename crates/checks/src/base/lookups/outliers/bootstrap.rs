@@ -7,7 +7,7 @@ use crate::base::diagnostic::traits::Mistake;
 use crate::base::lookups::dynamic_quorum::{SERVERS, bootstrap_servers};
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::voter::{self, Server};
-use kraftlint_model::links::{Link, Links};
+use kraftlint_model::network::links::{Link, Links};
 
 pub(super) fn find<'m>(peers: &Peers<'_, 'm>) -> Vec<Outlier<'m>> {
     let usual = QuorumList::bootstrap_servers(peers).entries;

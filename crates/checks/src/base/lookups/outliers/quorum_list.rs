@@ -4,7 +4,7 @@ use super::majority::Majority;
 use super::outlier::Peers;
 use crate::base::lookups::voter_lists::Listed;
 use crate::base::prelude::*;
-use kraftlint_model::links::{Asked, asked, initial};
+use kraftlint_model::network::links::{Asked, asked, initial};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Entry<'m> {

@@ -3,7 +3,7 @@
 use super::outlier::{Change, Outlier, Peers};
 use crate::base::diagnostic::traits::Mistake;
 use crate::base::prelude::*;
-use kraftlint_model::state::address_of;
+use kraftlint_model::snapshots::cluster_state::address_of;
 use kraftlint_reading::state::State;
 
 /// The id that all formatted directories of the node have.

@@ -14,7 +14,7 @@ use crate::base::wording::stack::{STOP_SERVICE, deploy_stack, place_of};
 use crate::base::wording::start_variables::NodeStarts;
 use crate::base::wording::target::{AS_STARTED, ComposeCall, option_words};
 use kraftlint_model::BuildSource;
-use kraftlint_model::change::NodeChange;
+use kraftlint_model::diff::change::NodeChange;
 use kraftlint_reading::compose::Basis;
 
 impl Instructions<'_> {

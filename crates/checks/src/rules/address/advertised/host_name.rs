@@ -6,7 +6,7 @@ use crate::base::english::own_address;
 use crate::base::prelude::*;
 use crate::base::wording::container::Wording;
 use crate::rules::address::for_others;
-use kraftlint_model::links::Barrier;
+use kraftlint_model::network::links::Barrier;
 
 impl<'m> Look<'_, 'm> {
     /// KL227: a listener that is there for the host, with a name for containers. The host may have that name in `/etc/hosts`.

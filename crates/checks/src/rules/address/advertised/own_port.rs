@@ -3,8 +3,8 @@
 use super::Look;
 use crate::base::english::own_address;
 use crate::base::prelude::*;
-use kraftlint_model::connections::{Route, on_port};
-use kraftlint_model::links::Barrier;
+use kraftlint_model::network::connections::{Route, on_port};
+use kraftlint_model::network::links::Barrier;
 
 impl<'m> Look<'_, 'm> {
     /// KL226: the node's own name, with a port that it does not open.

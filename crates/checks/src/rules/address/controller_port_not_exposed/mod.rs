@@ -18,7 +18,7 @@ use crate::base::outcome::{
 };
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use kraftlint_model::links::{Barrier, Gap, Link, Way};
+use kraftlint_model::network::links::{Barrier, Gap, Link, Way};
 
 const NAMES: &str = "controller.listener.names";
 

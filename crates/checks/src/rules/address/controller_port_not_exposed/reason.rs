@@ -4,7 +4,7 @@ use crate::base::outcome::Subject;
 use crate::base::prelude::*;
 use crate::base::wording::open_port::shared_network;
 use crate::rules::address::published_ports::is_open_without_login;
-use kraftlint_model::links::{Link, Way};
+use kraftlint_model::network::links::{Link, Way};
 
 pub(super) fn why_open(cx: &Subject<'_>) -> String {
     let links = between_nodes(cx);

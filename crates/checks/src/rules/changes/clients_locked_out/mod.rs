@@ -10,7 +10,7 @@ use crate::base::changes::view::Pair;
 use crate::base::platform::rolling::is_meant_to_last;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::listener::PROTOCOLS;
-use kraftlint_model::connections;
+use kraftlint_model::network::connections;
 use loss::Loss;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {

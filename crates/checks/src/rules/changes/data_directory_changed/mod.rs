@@ -14,7 +14,7 @@ use super::undo::{EVEN_AS_UNDO, accept_if_data_is_in, accept_if_own_disk, accept
 use crate::base::changes::view::{ChangedDirs, Pair};
 use crate::base::prelude::*;
 use crate::base::wording::{old_disks, old_place};
-use kraftlint_model::project_name::NameSource;
+use kraftlint_model::compose::project_name::NameSource;
 use kraftlint_model::storage::disks::{DataDir, Disk};
 use kraftlint_model::storage::mounts::is_at_or_below;
 

@@ -4,8 +4,8 @@ use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::advice::TO_MOVE;
 use crate::rules::changes::undo::accept_if_new_place_has;
-use kraftlint_model::launch::Start;
-use kraftlint_model::project_name::NameSource;
+use kraftlint_model::compose::launch::Start;
+use kraftlint_model::compose::project_name::NameSource;
 
 /// The end of a message that has the name of such a volume.
 pub(super) const GUESS: &str = " (the project's name is a guess)";

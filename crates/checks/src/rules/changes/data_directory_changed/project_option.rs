@@ -7,7 +7,7 @@ use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::advice::TO_MOVE;
 use crate::rules::changes::undo::accept_if_new_place_has;
-use kraftlint_model::deploy::{Project, Start};
+use kraftlint_model::scripts::deploy_routines::{Project, Start};
 use kraftlint_model::storage::disks::Disk;
 
 /// The name of a project, and the unknown variables in it.

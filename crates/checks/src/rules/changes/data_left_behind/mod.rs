@@ -9,7 +9,7 @@ use crate::base::changes::view::{Pair, may_have_data};
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
 use crate::base::wording::old_disks;
-use kraftlint_model::change::ClusterChange;
+use kraftlint_model::diff::change::ClusterChange;
 use successors::{Successors, own_folder};
 
 const EMPTY_MAJORITY: &str =

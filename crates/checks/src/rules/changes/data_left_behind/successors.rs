@@ -2,7 +2,7 @@
 
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
-use kraftlint_model::stage::{Stage, StageKind};
+use kraftlint_model::compose::stage::{Stage, StageKind};
 use kraftlint_reading::by_name;
 use kraftlint_reading::compose::{Basis, Start};
 use kraftlint_reading::source::Sources;

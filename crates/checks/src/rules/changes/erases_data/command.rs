@@ -3,7 +3,7 @@
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::together::once;
-use kraftlint_model::handling::Handling;
+use kraftlint_model::diff::deploy_effects::Handling;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(once(cx.pairs_with_data(), judge));

@@ -3,7 +3,7 @@
 use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::rules::changes::together::once_per_place;
-use kraftlint_model::deploy::{Deploy, Removal, Removed};
+use kraftlint_model::scripts::deploy_routines::{Deploy, Removal, Removed};
 
 const LOST: &str = "Its topics, messages and committed offsets are lost.";
 

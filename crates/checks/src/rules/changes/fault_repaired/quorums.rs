@@ -11,7 +11,7 @@ use crate::base::prelude::*;
 use crate::base::wording::repair_page::{LONE_VOTER, ONE_QUORUM};
 use crate::rules::changes::advice::{full_stop, tools_before};
 use crate::rules::changes::repairs::{Repairs, stores_voters};
-use kraftlint_model::links::initial;
+use kraftlint_model::network::links::initial;
 
 /// The disks of a dynamic quorum keep the voters that they were formatted with.
 pub(super) fn first_voters(cx: &OneChange<'_>, repairs: &Repairs) -> Option<Finding> {

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_model::Topic;
-use kraftlint_model::commands::Origin;
+use kraftlint_model::scripts::commands::Origin;
 use kraftlint_reading::source::Sources;
 
 /// A command that creates a topic, or gives it settings.

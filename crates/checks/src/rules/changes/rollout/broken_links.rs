@@ -4,7 +4,7 @@ use super::peer::Peer;
 use crate::base::changes::transition::Transition;
 use crate::base::lookups::calls::Side;
 use crate::base::prelude::*;
-use kraftlint_model::links::{Link, Links, Source};
+use kraftlint_model::network::links::{Link, Links, Source};
 
 /// The blocked links of one cluster, by the refs of the earlier revision.
 #[derive(Default)]

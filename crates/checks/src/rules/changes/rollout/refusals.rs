@@ -9,7 +9,7 @@ use crate::base::changes::transition::{Step, Transition};
 use crate::base::lookups::calls::Side;
 use crate::base::lookups::dynamic_quorum::bootstrap_servers;
 use crate::base::prelude::*;
-use kraftlint_model::change::NodeChange;
+use kraftlint_model::diff::change::NodeChange;
 
 /// With one of these wrong, the earlier files do not show how a node that runs connects.
 const LISTENER_KEYS: [&str; 6] = [

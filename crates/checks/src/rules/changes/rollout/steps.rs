@@ -4,7 +4,7 @@ use super::refusals::Refusal;
 use crate::base::changes::transition::{Action, Step, Transition};
 use crate::base::platform::rolling;
 use crate::base::prelude::*;
-use kraftlint_model::change::NodeChange;
+use kraftlint_model::diff::change::NodeChange;
 
 /// Steps during which the cluster keeps running, if it can.
 #[derive(Debug)]

@@ -7,7 +7,7 @@ use crate::base::platform::kubernetes::service_names::other_namespace;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_model::Networking;
-use kraftlint_model::connections::{Answer, Onward, Place, Route};
+use kraftlint_model::network::connections::{Answer, Onward, Place, Route};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for connection in cx.connections() {

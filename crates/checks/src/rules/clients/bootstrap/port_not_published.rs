@@ -1,7 +1,7 @@
 //! KL801: a program on the host that asks `localhost` for a port that a broker only has inside its container.
 
 use crate::base::prelude::*;
-use kraftlint_model::connections::Route;
+use kraftlint_model::network::connections::Route;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let connections = cx.connections().iter();

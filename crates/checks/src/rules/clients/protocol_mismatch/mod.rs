@@ -6,7 +6,7 @@ mod without_address;
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::login::{self, By, Credentials, Used};
-use kraftlint_model::connections::Place;
+use kraftlint_model::network::connections::Place;
 use kraftlint_model::{Answer, Login, Misfit, Refusal};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -89,7 +89,7 @@ fn protocol(
     let name = caller_of(connection);
     // The check of Strimzi's resources reports this, and points to the listener there.
     if cx.model.strimzi_cluster(node).is_some_and(|cluster| cluster.is_at(connection.asked.as_str()))
-        && matches!(connection.place, kraftlint_model::connections::Place::Container(_))
+        && matches!(connection.place, kraftlint_model::network::connections::Place::Container(_))
     {
         return None;
     }

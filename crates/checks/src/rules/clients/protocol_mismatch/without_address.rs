@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_model::connections::{Answer, Place, Route};
+use kraftlint_model::network::connections::{Answer, Place, Route};
 
 /// One finding for each such file, if `refused` has one for all of its possible connections.
 pub(super) fn check(

@@ -3,7 +3,7 @@
 use super::checked::Checked;
 use crate::base::lookups::health_target::{Asked, asked, tool};
 use crate::base::prelude::*;
-use kraftlint_model::connections::{Answer, Route, Wanted, on_port};
+use kraftlint_model::network::connections::{Answer, Route, Wanted, on_port};
 
 const ZOOKEEPER: u16 = 2181;
 

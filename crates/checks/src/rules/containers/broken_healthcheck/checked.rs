@@ -7,7 +7,7 @@ use crate::base::lookups::health_target::asked;
 use crate::base::prelude::*;
 use crate::base::wording::probe::terms;
 use kraftlint_knowledge::image::contents::Contents;
-use kraftlint_model::health::{HealthCheck, Test};
+use kraftlint_model::deployments::health_check::{HealthCheck, Test};
 
 pub(super) struct Checked<'m> {
     pub(super) node: &'m Node,

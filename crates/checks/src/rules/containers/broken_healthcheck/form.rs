@@ -9,7 +9,7 @@ use super::checked::Checked;
 use crate::base::prelude::*;
 use crate::base::wording::probe::terms;
 use kraftlint_knowledge::image::contents::Contents;
-use kraftlint_model::health::{HealthCheck, Test};
+use kraftlint_model::deployments::health_check::{HealthCheck, Test};
 
 /// `title` names the check.
 pub(super) fn fault(title: &dyn Display, check: &HealthCheck<'_>) -> Option<Finding> {

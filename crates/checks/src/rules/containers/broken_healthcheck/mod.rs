@@ -15,7 +15,7 @@ mod trust;
 use crate::base::prelude::*;
 use checked::Checked;
 use kraftlint_knowledge::image::scripts::replaces_scripts;
-use kraftlint_model::health::{CheckKind, Test};
+use kraftlint_model::deployments::health_check::{CheckKind, Test};
 use trust::Trust;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {

@@ -7,7 +7,7 @@ use crate::base::prelude::*;
 use kraftlint_knowledge::image::contents::Contents;
 use kraftlint_knowledge::image::scripts::replaces_scripts;
 use kraftlint_model::Pod;
-use kraftlint_model::health::Test;
+use kraftlint_model::deployments::health_check::Test;
 
 #[derive(Default)]
 pub(super) struct Trust<'m> {

@@ -7,7 +7,7 @@ use crate::base::wording::command::path_argument;
 use kraftlint_knowledge::image;
 use kraftlint_knowledge::image::dockerfile::Built;
 use kraftlint_knowledge::script::{Launch, fits};
-use kraftlint_model::started::Called;
+use kraftlint_model::deployments::start_commands::Called;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     if cx.model.scripts.iter().all(|script| script.is_executable) {

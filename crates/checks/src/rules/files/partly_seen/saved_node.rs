@@ -1,7 +1,7 @@
 //! KL903: the saved file of a node contradicts the other files, so one of them is not what runs.
 
 use crate::base::prelude::*;
-use kraftlint_model::finished::Difference;
+use kraftlint_model::snapshots::nodes::Difference;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for Difference { node, key, written, saved } in &cx.model.finished.differences {

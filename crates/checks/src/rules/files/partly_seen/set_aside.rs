@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use kraftlint_model::selection::{Obstacle, Overlooked, SetAside};
+use kraftlint_model::files::selection::{Obstacle, Overlooked, SetAside};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let of_files = check_files(cx);

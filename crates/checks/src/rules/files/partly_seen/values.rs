@@ -5,7 +5,7 @@ use crate::base::diagnostic::trace;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use kraftlint_knowledge::secret::is_secret_key;
-use kraftlint_model::finished::FOUNDING_KEYS;
+use kraftlint_model::snapshots::nodes::FOUNDING_KEYS;
 
 /// With `--strict`, each value has a finding of its own, so that accepting one hides no other.
 pub(super) fn unknown(cx: &Context<'_>, node: &Node) -> Vec<Finding> {

@@ -7,7 +7,7 @@ use crate::base::prelude::*;
 use crate::base::wording::supply;
 use crate::rules::identity::cluster_ids::{as_stored, comparable};
 use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use kraftlint_model::unknown_variable::UnknownVariable;
+use kraftlint_model::compose::unknown_variable::UnknownVariable;
 use kraftlint_reading::jinja::StandIn;
 
 /// The id of one node, or of one format command.

@@ -22,7 +22,7 @@ use crate::base::prelude::*;
 use crate::base::wording::supply;
 use given::Given;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, checking_releases};
-use kraftlint_model::selection::Obstacle;
+use kraftlint_model::files::selection::Obstacle;
 
 /// Many users keep the cluster id in a secret store, so `--strict` does not require it to be in the files.
 const RELIES_ON: Reliance =

@@ -9,7 +9,7 @@ use kraftlint_knowledge::image;
 use kraftlint_knowledge::kafka::class::is_name;
 use kraftlint_knowledge::neighbour::connect::CONVERTERS;
 use kraftlint_knowledge::spelling::is_near;
-use kraftlint_model::doubts::Doubt;
+use kraftlint_model::uncertainty::doubts::Doubt;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for worker in &cx.model.neighbours {

@@ -3,7 +3,7 @@
 use super::{Web, old_port, port_setting, urls};
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::Parser;
-use kraftlint_model::health::Test;
+use kraftlint_model::deployments::health_check::Test;
 
 /// Its published port leads to another one than that on which it listens.
 pub(super) fn published_elsewhere(web: &Web<'_>) -> Option<Finding> {

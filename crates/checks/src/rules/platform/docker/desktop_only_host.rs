@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_model::Platform;
-use kraftlint_model::connections::Place;
+use kraftlint_model::network::connections::Place;
 
 const HOST: &str = "host.docker.internal";
 

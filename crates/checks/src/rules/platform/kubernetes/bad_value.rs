@@ -1,7 +1,7 @@
 //! KL675: a value for Kafka's ports, ids or disks that Kubernetes refuses.
 
 use crate::base::prelude::*;
-use kraftlint_model::admission::{BadValue, Fault};
+use kraftlint_model::kubernetes::updates::{BadValue, Fault};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let Some(admission) = &cx.deployment.admission else { return };

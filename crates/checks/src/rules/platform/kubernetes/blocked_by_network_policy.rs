@@ -3,7 +3,7 @@
 use super::operator_labels;
 use crate::base::finding;
 use crate::base::prelude::*;
-use kraftlint_model::connections::Place;
+use kraftlint_model::network::connections::Place;
 use kraftlint_model::{Labels, NetworkPolicy, NodeRef, Resources};
 
 /// How many blocked connections to one node are reported for each direction.

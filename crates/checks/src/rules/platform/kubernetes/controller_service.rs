@@ -4,7 +4,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_model::Service;
-use kraftlint_model::links::{Asked, asked};
+use kraftlint_model::network::links::{Asked, asked};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -7,8 +7,8 @@ use crate::base::prelude::*;
 use crate::base::wording::command::{explained, kubectl, object_name};
 use kraftlint_knowledge::kafka::address::{is_loopback, is_name_of_service};
 use kraftlint_knowledge::kafka::voter::Voters;
-use kraftlint_model::connections::{Route, on_port};
-use kraftlint_model::health::{CheckKind, Test};
+use kraftlint_model::deployments::health_check::{CheckKind, Test};
+use kraftlint_model::network::connections::{Route, on_port};
 use kraftlint_model::{Pod, Service};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {

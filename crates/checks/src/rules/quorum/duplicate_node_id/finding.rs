@@ -6,7 +6,7 @@ use crate::base::lookups::extra_controller::has_own_place;
 use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::lookups::voter_lists::{free_id, is_on_loopback, is_own_address, listed, lists_id_twice};
 use crate::base::prelude::*;
-use kraftlint_model::state::address_of;
+use kraftlint_model::snapshots::cluster_state::address_of;
 
 pub(super) const WHY: &str = "Nodes with the same id cannot all join the cluster.";
 

@@ -5,7 +5,7 @@
 use crate::base::advice::existing_data::OLD_FIRST_VOTERS;
 use crate::base::lookups::{formats, founders};
 use crate::base::prelude::*;
-use kraftlint_model::links::{Barrier, Link, Way};
+use kraftlint_model::network::links::{Barrier, Link, Way};
 
 const ONLY_AT_FIRST: &str = "The list only takes effect when an empty directory is formatted.";
 

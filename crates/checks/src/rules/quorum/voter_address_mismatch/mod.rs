@@ -10,7 +10,7 @@ use crate::base::faults::voter_address::{VOTERS, finding};
 use crate::base::lookups::outliers;
 use crate::base::lookups::outliers::majority::Majority;
 use crate::base::prelude::*;
-use kraftlint_model::links::{Barrier, Link};
+use kraftlint_model::network::links::{Barrier, Link};
 use kraftlint_reading::text::Same;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

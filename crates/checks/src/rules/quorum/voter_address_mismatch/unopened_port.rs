@@ -1,7 +1,7 @@
 //! A voter whose roles or controller listener are not written down. If no listener at all has its port, the port is wrong anyway.
 
 use crate::base::prelude::*;
-use kraftlint_model::links::{Barrier, Link};
+use kraftlint_model::network::links::{Barrier, Link};
 
 pub(super) fn finding(link: &Link<'_>) -> Option<Finding> {
     let Barrier::WrongPort { through: None, listener: None } = link.barrier()? else { return None };

@@ -5,7 +5,7 @@ use crate::base::outcome::{
     Judgement, Missing, Outcome, ROLES, SERVERS, Subject, USES_ZOOKEEPER, VOTERS, does_not_apply,
 };
 use crate::base::prelude::*;
-use kraftlint_model::links::{Gap, Link, Way};
+use kraftlint_model::network::links::{Gap, Link, Way};
 
 pub(super) fn answer(cx: &Subject<'_>) -> Judgement {
     let Some(first) = cx.kraft_nodes().next() else { return does_not_apply(USES_ZOOKEEPER) };

@@ -8,7 +8,7 @@ use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{UNKNOWN, is_internal};
 use crate::rules::sizes::comparison::{Comparison, Fit, Limits, SOCKET_LIMIT};
 use crate::rules::sizes::producers::{Producers, Unknown};
-use kraftlint_model::size_limits::{ForeignKey, Unsure};
+use kraftlint_model::clients::size_limits::{ForeignKey, Unsure};
 use kraftlint_model::{LooseLimit, Topic};
 use kraftlint_reading::state::{Number, State};
 

@@ -2,7 +2,7 @@
 
 use crate::base::lookups::client_limits::{DEFAULT_REQUEST, MAX_REQUEST_SIZE};
 use crate::base::prelude::*;
-use kraftlint_model::size_limits::ForeignKey;
+use kraftlint_model::clients::size_limits::ForeignKey;
 
 pub(super) fn check(cx: &OneCluster<'_>) -> Sink {
     let keys = cx.model.size_limits.foreign_keys.get(&cx.at).into_iter().flatten();

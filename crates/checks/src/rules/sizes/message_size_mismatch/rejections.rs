@@ -9,7 +9,7 @@ use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{Cap, Holder};
 use crate::rules::sizes::comparison::{Comparison, Fit, Limits};
 use crate::rules::sizes::producers::{Basis, Producer};
-use kraftlint_model::size_limits::Reach;
+use kraftlint_model::clients::size_limits::Reach;
 
 const WHY: &str = "Messages that exceed the lower limit are rejected with a RecordTooLargeException.";
 

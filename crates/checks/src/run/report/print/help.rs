@@ -10,7 +10,7 @@ use crate::base::prelude::*;
 use crate::base::wording;
 use crate::base::wording::bitnami_keys::key_in_values;
 use crate::run::report::merge::{Fault, numbered_node};
-use kraftlint_model::change;
+use kraftlint_model::diff::change;
 use kraftlint_model::mention::unmarked;
 
 /// The earlier node of each node, if there are two revisions. They are only paired when a help asks.

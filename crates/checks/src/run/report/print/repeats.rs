@@ -8,8 +8,8 @@ use crate::base::prelude::*;
 use crate::run::variants::other_clusters::needs::new_values;
 use crate::run::variants::other_clusters::spared::short_names;
 use crate::run::variants::stages::stage_of;
+use kraftlint_model::compose::stage::{Stage, StageKind};
 use kraftlint_model::mention::{Mention, names_in, renamed, unmarked};
-use kraftlint_model::stage::{Stage, StageKind};
 use kraftlint_model::{DeploymentRef, Variant};
 use kraftlint_reading::compose::Basis;
 

@@ -11,7 +11,7 @@ use crate::base::platform::containers::project_with_overlays;
 use crate::base::prelude::*;
 use crate::base::survey::{Action, Need, Needs, Outside, Slip};
 use kraftlint_model::Variant;
-use kraftlint_model::stage::Stage;
+use kraftlint_model::compose::stage::Stage;
 
 /// The model of the run itself, or that of a survey. Its methods take places of the run.
 pub(super) struct View<'m> {

@@ -6,7 +6,7 @@ use crate::platform::ansible::repository::Repository;
 use crate::platform::ansible::{data, words};
 use crate::shared::prelude::*;
 use crate::shared::{signs, yaml_slips};
-use kraftlint_model::slip::{Mistake, Slip};
+use kraftlint_model::deployments::template_mistakes::{Mistake, Slip};
 
 /// Those in the files of an inventory.
 pub(in super::super) fn of_inventory(reader: &mut Reader<'_>, found: &Found) -> Vec<Slip> {

@@ -3,7 +3,7 @@
 use crate::platform::ansible::words;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::spelling;
-use kraftlint_model::slip::{Mistake, NameKind, Slip};
+use kraftlint_model::deployments::template_mistakes::{Mistake, NameKind, Slip};
 
 /// How many unknown groups are compared with all known ones.
 const MOST_UNKNOWN: usize = 16;

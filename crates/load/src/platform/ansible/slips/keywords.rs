@@ -4,7 +4,7 @@
 
 use crate::platform::ansible::inventories::KEYS_OF_GROUP;
 use kraftlint_knowledge::spelling;
-use kraftlint_model::slip::{NameKind, Slip};
+use kraftlint_model::deployments::template_mistakes::{NameKind, Slip};
 use kraftlint_reading::jinja::Value;
 
 const OF_PLAY: &str = "\

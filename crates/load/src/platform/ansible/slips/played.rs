@@ -8,7 +8,7 @@ use crate::platform::ansible::run::Run;
 use crate::platform::ansible::setup::Setup;
 use crate::shared::prelude::*;
 use crate::shared::signs::says_kafka;
-use kraftlint_model::slip::{Mistake, Slip};
+use kraftlint_model::deployments::template_mistakes::{Mistake, Slip};
 
 /// Those of a finished run.
 pub(in super::super) fn find(run: &mut Run<'_, '_, '_>) -> Vec<Slip> {

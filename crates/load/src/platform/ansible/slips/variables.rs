@@ -9,7 +9,7 @@ use crate::platform::ansible::variables::{Layer, is_set_by_ansible};
 use crate::shared::prelude::*;
 use crate::shared::signs;
 use kraftlint_knowledge::spelling;
-use kraftlint_model::slip::{Mistake, NameKind, Slip};
+use kraftlint_model::deployments::template_mistakes::{Mistake, NameKind, Slip};
 use kraftlint_reading::jinja::{Missing, Value};
 
 /// Where a variable is first set, and for which host.

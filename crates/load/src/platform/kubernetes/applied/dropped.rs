@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use super::super::charts::deploy_kafka;
 use crate::shared::prelude::*;
-use kraftlint_model::applied::{Applied, Applier};
+use kraftlint_model::kubernetes::applied::{Applied, Applier};
 
 /// Also adds a doubt for each file of Kafka about which that is not clear.
 pub(crate) fn find(reader: &Reader<'_>, now: &mut Applied) -> HashSet<FileId> {

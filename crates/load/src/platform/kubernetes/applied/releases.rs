@@ -6,7 +6,7 @@ use super::super::substitution::is_plain;
 use super::dropped::has_new_open_deployer;
 use super::ways::Ways;
 use crate::shared::prelude::*;
-use kraftlint_model::applied::{Applied, Release, ReleaseName};
+use kraftlint_model::kubernetes::applied::{Applied, Release, ReleaseName};
 
 /// Those of one revision.
 pub(crate) struct Releases<'r> {

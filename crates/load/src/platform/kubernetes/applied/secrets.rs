@@ -4,7 +4,7 @@ use super::super::objects::{Object, Objects};
 use super::super::operators::kinds;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
-use kraftlint_model::applied::{Applied, Location, SecretSource, SecretUse};
+use kraftlint_model::kubernetes::applied::{Applied, Location, SecretSource, SecretUse};
 
 pub(crate) fn add(sources: &Sources, objects: &Objects, applied: &mut Applied) {
     let plain = objects.plain().count();

@@ -8,7 +8,7 @@ use super::application_sets::{self, Parameters};
 use super::paths::Paths;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use kraftlint_model::applied::{Applier, Deployer};
+use kraftlint_model::kubernetes::applied::{Applier, Deployer};
 use kraftlint_reading::source::Glob;
 
 /// Argo CD matches a whole path as if it were one name, so `*` also stands for folders.

@@ -7,7 +7,7 @@ use super::super::operators::kinds;
 use super::super::substitution::is_plain;
 use super::ways::{Way, Ways};
 use crate::shared::prelude::*;
-use kraftlint_model::applied::{Applied, Applier, Placed, Target};
+use kraftlint_model::kubernetes::applied::{Applied, Applier, Placed, Target};
 
 pub(crate) fn add(sources: &Sources, objects: &Objects, ways: &Ways, applied: &mut Applied) {
     let mut add = |folder: &str, object: &Object, ways: &[Way]| {

@@ -3,7 +3,7 @@
 use super::super::charts::Charts;
 use super::super::installs::Install;
 use crate::shared::prelude::*;
-use kraftlint_model::applied::ReleaseName;
+use kraftlint_model::kubernetes::applied::ReleaseName;
 use kraftlint_reading::source::role_of;
 
 /// A plan compares commands and deployers by itself, but not a helmfile, a task or Terraform.

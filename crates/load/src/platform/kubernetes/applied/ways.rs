@@ -10,7 +10,7 @@ use super::super::substitution::is_plain;
 use super::paths::Paths;
 use super::starts::{self, Start};
 use crate::shared::prelude::*;
-use kraftlint_model::applied::{Applied, Applier};
+use kraftlint_model::kubernetes::applied::{Applied, Applier};
 
 /// One way in which a file is applied.
 #[derive(Clone)]

@@ -24,7 +24,7 @@ use crate::platform::copies;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use kraftlint_knowledge::bitnami_chart::{self, Version};
-use kraftlint_model::applied::ReleaseName;
+use kraftlint_model::kubernetes::applied::ReleaseName;
 use kraftlint_model::{BitnamiRelease, ChartValue, Lack, Variant, VariantKind};
 use kraftlint_reading::budget::{Budget, Limit, beyond};
 use values::{MAX_PODS, TOO_MANY_PODS, Values, is_empty};

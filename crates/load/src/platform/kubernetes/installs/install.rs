@@ -5,7 +5,7 @@ use super::tree;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use kraftlint_knowledge::bitnami_chart::is_repository;
-use kraftlint_model::applied::Deployer;
+use kraftlint_model::kubernetes::applied::Deployer;
 use kraftlint_reading::text::HOLE;
 
 /// Which chart is installed.

@@ -4,7 +4,7 @@ use super::install::Install;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use crate::shared::yaml_slips;
-use kraftlint_model::slip::{Mistake, Slip, Slips};
+use kraftlint_model::deployments::template_mistakes::{Mistake, Slip, Slips};
 use kraftlint_reading::source::{Content, role_of};
 use kraftlint_reading::yaml;
 

@@ -6,7 +6,7 @@ use super::resource::{Found, Named};
 use super::strimzi_pools::Pools;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
-use kraftlint_model::strimzi_details::{LostPool, Omission};
+use kraftlint_model::kubernetes::strimzi_details::{LostPool, Omission};
 
 /// For each cluster, the pools without a label that have it as the only cluster in their file, their folder or the folder above.
 pub(super) fn unlabelled<'r, 'm>(

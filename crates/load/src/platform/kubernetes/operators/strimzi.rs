@@ -12,7 +12,7 @@ use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use kraftlint_knowledge::schema;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
-use kraftlint_model::strimzi_details::StrimziDetails;
+use kraftlint_model::kubernetes::strimzi_details::StrimziDetails;
 use kraftlint_model::{
     Pool, Strimzi, StrimziCluster, StrimziConnector, StrimziListener, StrimziMirror, StrimziWorker,
     TopicOrUser,

@@ -3,7 +3,7 @@
 use super::resource::Found;
 use super::strimzi_pools::Pools;
 use crate::shared::value::Value;
-use kraftlint_model::strimzi_details::{
+use kraftlint_model::kubernetes::strimzi_details::{
     BrokerEntry, ListenerHosts, StorageField, StorageGap, StrimziDetails,
 };
 

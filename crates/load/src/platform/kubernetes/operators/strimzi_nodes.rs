@@ -16,7 +16,7 @@ use super::topics;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use kraftlint_knowledge::strimzi::Release;
-use kraftlint_model::strimzi_details::StrimziDetails;
+use kraftlint_model::kubernetes::strimzi_details::StrimziDetails;
 use kraftlint_model::{Operator, Platform, Pool, StrimziCluster};
 use kraftlint_reading::text::HOLE;
 

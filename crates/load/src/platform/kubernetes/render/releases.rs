@@ -10,7 +10,7 @@ use super::values;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use kraftlint_knowledge::schema::Type;
-use kraftlint_model::applied::ReleaseName;
+use kraftlint_model::kubernetes::applied::ReleaseName;
 
 /// The folders of a chart whose YAML files are not values.
 const NOT_VALUES: [&str; 4] = ["templates", "charts", "crds", "tests"];

@@ -7,8 +7,8 @@ use crate::base::prelude::*;
 use crate::base::wording::old_disks;
 use crate::rules::changes::advice::NEW_CLUSTER;
 use kraftlint_model::TopicResource;
-use kraftlint_model::applied::Placed;
-use kraftlint_model::deployer::{self, Move};
+use kraftlint_model::kubernetes::applied::Placed;
+use kraftlint_model::kubernetes::deployer::{self, Move};
 use kraftlint_model::storage::disks::Disk;
 
 pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {

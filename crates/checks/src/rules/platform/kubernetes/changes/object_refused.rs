@@ -11,7 +11,7 @@ use crate::base::changes::view::Pair;
 use crate::base::prelude::*;
 use crate::base::wording::command::{explained, object_name};
 use crate::rules::changes::save_data::before_deleting_pods;
-use kraftlint_model::admission::FixedObject;
+use kraftlint_model::kubernetes::updates::FixedObject;
 
 /// If a claim leaves these out, the cluster fills them in. The new value may be that one.
 const FILLED_IN: [&str; 2] = ["storageClassName", "volumeName"];

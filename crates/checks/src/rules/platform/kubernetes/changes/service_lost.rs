@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_model::Service;
-use kraftlint_model::connections::{self, Route};
+use kraftlint_model::network::connections::{self, Route};
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let (had, has) = (services(&cx.before.model, cx.earlier()), services(cx.model, cx.later()));

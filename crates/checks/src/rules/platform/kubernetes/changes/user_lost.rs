@@ -2,7 +2,7 @@
 
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
-use kraftlint_model::applied::{Location, SecretSource, SecretUse};
+use kraftlint_model::kubernetes::applied::{Location, SecretSource, SecretUse};
 
 const LOGINS: [&str; 3] = ["scram-sha-512", "tls", "tls-external"];
 

@@ -4,7 +4,7 @@
 
 use super::resources::clusters;
 use crate::base::prelude::*;
-use kraftlint_model::strimzi_details::ListenerHosts;
+use kraftlint_model::kubernetes::strimzi_details::ListenerHosts;
 use kraftlint_model::{StrimziCluster, StrimziListener};
 
 pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {

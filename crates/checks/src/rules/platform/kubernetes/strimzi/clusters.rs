@@ -67,8 +67,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         }
         // `lost_pool` reports the pool that has the missing role.
         let mut lost = cluster.details.lost_pools.iter();
-        let has_all_pools =
-            !lost.any(|pool| matches!(pool.omission, kraftlint_model::strimzi_details::Omission::Label));
+        let has_all_pools = !lost.any(|pool| {
+            matches!(pool.omission, kraftlint_model::kubernetes::strimzi_details::Omission::Label)
+        });
         if has_all_pools {
             found.extend(without_role(cluster, pools));
         }

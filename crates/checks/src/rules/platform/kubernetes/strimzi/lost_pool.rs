@@ -4,7 +4,7 @@ use super::resources::clusters;
 use crate::base::prelude::*;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::StrimziCluster;
-use kraftlint_model::strimzi_details::{LostPool, Omission};
+use kraftlint_model::kubernetes::strimzi_details::{LostPool, Omission};
 
 pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for cluster in clusters(cx) {

@@ -5,7 +5,7 @@
 use super::resources::clusters;
 use crate::base::prelude::*;
 use kraftlint_model::Pool;
-use kraftlint_model::strimzi_details::{StorageField, StorageGap};
+use kraftlint_model::kubernetes::strimzi_details::{StorageField, StorageGap};
 
 const FROZEN: &str = "Strimzi ignores every change to the storage of such a pool.";
 

@@ -1,0 +1,18 @@
+//! A producer's size limit that is set in a broker's environment, where it has no effect.
+
+use crate::kafka::node::Node;
+use crate::model::Model;
+use kraftlint_reading::container::Variable;
+use kraftlint_reading::words::starts_with_any;
+
+impl Model {
+    /// The variable of a Connect worker or an application, in a container that only runs a broker.
+    pub fn misplaced_producer_variable(&self, node: &Node) -> Option<&Variable> {
+        let process = self.process(node.process?).filter(|own| node.image_known && own.build.is_none())?;
+        process.environment.iter().find(|variable| {
+            let name = variable.name.as_str();
+            name.ends_with("MAX_REQUEST_SIZE")
+                && starts_with_any(name, &["CONNECT_", "PRODUCER_", "SPRING_KAFKA_"])
+        })
+    }
+}

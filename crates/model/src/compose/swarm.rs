@@ -1,0 +1,63 @@
+//! Whether a service runs in Docker Swarm.
+
+use super::launch::StackDeploy;
+use crate::deployments::deployment::Process;
+use crate::deployments::instance::Instance;
+use crate::kafka::node::Node;
+use crate::model::Model;
+use crate::table::{DeploymentRef, ProcessRef};
+use kraftlint_reading::compose::Network;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
+
+impl Model {
+    /// The place that shows that a service runs in Swarm: a key that only Swarm uses, or else the command that deploys it.
+    /// A command is no evidence if the project is also started with Compose.
+    pub fn swarm_evidence(&self, service: ProcessRef) -> Option<Span> {
+        let key = self.process(service)?.workload().swarm;
+        let command = self.stack_deploy(service.deployment).filter(|command| !command.is_also_for_compose);
+        key.or(command.map(|command| command.span))
+    }
+
+    /// Whether there is [`Model::swarm_evidence`] that a node runs in Swarm.
+    pub fn is_in_swarm(&self, node: &Node) -> bool {
+        node.process.is_some_and(|service| self.swarm_evidence(service).is_some())
+    }
+
+    /// The command that deploys a project as a stack, also if the project is started with Compose as well.
+    pub fn stack_deploy(&self, project: DeploymentRef) -> Option<&StackDeploy> {
+        self.deployments.get(project)?.stack_deploy.as_deref()
+    }
+
+    /// Whether a command deploys the node's service to Swarm, where the name of the service leads to a load balancer.
+    pub fn has_virtual_address(&self, node: &Node) -> bool {
+        let Some((at, service)) = node.process.zip(self.process_of(node)) else { return false };
+        let starts = self.compose.stages.starts.get(&at.deployment);
+        let mut unbalanced = starts.into_iter().flat_map(|starts| &starts.without_load_balancer);
+        self.stack_deploy(at.deployment).is_some() && !unbalanced.any(|name| name == service.name.as_str())
+    }
+
+    /// Whether the node runs in Swarm, even if Compose starts it as well.
+    pub fn may_be_in_swarm(&self, node: &Node) -> bool {
+        self.is_in_swarm(node) || node.process.is_some_and(|at| self.stack_deploy(at.deployment).is_some())
+    }
+}
+
+/// The name of the network `host`, if the instance is attached to it. That is how a stack uses the network of its machines.
+pub fn host_network<'n>(networks: &'n [Network], instance: &Instance) -> Option<&'n Text> {
+    let attached =
+        networks.iter().filter(|network| instance.networks.iter().any(|key| key == network.name.as_str()));
+    attached.filter_map(|network| network.fixed_name.as_ref()).find(|name| name.known() == Some("host"))
+}
+
+impl Process {
+    /// The machine that the constraint `node.hostname == NAME` chooses for a service.
+    pub fn pinned_host(&self) -> Option<&str> {
+        let mut constraints =
+            self.other_options.iter().filter(|option| option.name == "deploy.placement.constraints");
+        constraints.find_map(|constraint| {
+            let (attribute, host) = constraint.value.known()?.split_once("==")?;
+            (attribute.trim() == "node.hostname").then_some(host.trim())
+        })
+    }
+}

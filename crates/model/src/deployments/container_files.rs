@@ -1,0 +1,49 @@
+//! Which files the container of a node has: those of its vendor's image, and those that the user adds.
+
+use super::deployment::Process;
+use crate::kafka::node::Node;
+use crate::model::Model;
+use crate::table::ProcessRef;
+use kraftlint_knowledge::image::dockerfile::Built;
+use kraftlint_reading::container::Mount;
+use kraftlint_reading::text::Text;
+
+impl Model {
+    /// The image whose users, folders and programs the container has: the one that is pulled, or the base of a
+    /// Dockerfile that only copies jars and the like.
+    pub fn stock_image<'m>(&'m self, node: &'m Node) -> Option<&'m Text> {
+        stock_image_of(self.process_of(node)?, node.built.as_deref())
+    }
+
+    /// The same for any container, which may also be a tool.
+    pub fn stock_image_at(&self, at: ProcessRef) -> Option<&Text> {
+        let process = self.process(at)?;
+        let built = self.node_of(at).map_or(&process.built, |node| &node.built);
+        stock_image_of(process, built.as_deref())
+    }
+}
+
+fn stock_image_of<'m>(process: &'m Process, built: Option<&'m Built>) -> Option<&'m Text> {
+    match built {
+        Some(built) => built.only_has_settings().then_some(&built.base),
+        None if process.build.is_some() => None,
+        None => process.image.as_ref(),
+    }
+}
+
+impl Node {
+    /// What the node's Dockerfile copies.
+    pub fn copied_files(&self) -> &[Mount] {
+        self.built.as_ref().map_or(&[], |built| &built.files)
+    }
+
+    /// Do the settings in the files stay as they are? Unseen variables may add others.
+    pub fn keeps_settings(&self) -> bool {
+        self.is_complete() || self.shows_all_files && self.incomplete.is_some()
+    }
+
+    /// May a `RUN` have added programs and files to the vendor's image?
+    pub fn has_extended_image(&self) -> bool {
+        self.built.as_ref().is_some_and(|built| built.is_changed)
+    }
+}

@@ -1,0 +1,102 @@
+//! Health checks of containers and probes of pods, in one common form.
+
+use super::probe::{Action, Probe};
+use crate::kubernetes::pod::Pod;
+use crate::model::Model;
+use crate::table::ProcessRef;
+use kraftlint_knowledge::script::{Command, Script};
+use kraftlint_reading::container::Words;
+use kraftlint_reading::text::Text;
+
+/// A health check or a probe.
+#[derive(Debug, Clone, Copy)]
+pub struct HealthCheck<'m> {
+    /// Where it is defined.
+    pub kind: CheckKind,
+    /// What it does.
+    pub test: Test<'m>,
+    /// Its time limit, if it sets one.
+    pub timeout: Option<&'m Text>,
+    /// The seconds that it has otherwise.
+    pub default_timeout: u32,
+}
+
+/// Where a check is defined, which decides how it is written.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum CheckKind {
+    /// With the options of the container.
+    Container,
+    /// `HEALTHCHECK` in its Dockerfile.
+    Dockerfile,
+    /// `readinessProbe`, for which Services and later pods wait.
+    Readiness,
+    /// `startupProbe` or `livenessProbe`, which restarts the container.
+    Liveness,
+}
+
+/// What a check does.
+#[derive(Debug, Clone, Copy)]
+pub enum Test<'m> {
+    /// It runs these words in the container. Those of Docker may begin with `CMD` or `CMD-SHELL`.
+    Run(&'m Words, &'m Script),
+    /// It connects to this port from outside.
+    Connect(&'m Text),
+    /// It sends an HTTP request to this port from outside.
+    Get(&'m Text),
+}
+
+impl<'m> HealthCheck<'m> {
+    /// The program and its arguments, if the platform starts them without a shell.
+    pub fn without_shell(&self) -> Option<&'m [Text]> {
+        let Test::Run(test, _) = self.test else { return None };
+        match (self.kind, test.words.as_slice()) {
+            (CheckKind::Readiness | CheckKind::Liveness, all) => Some(all),
+            (_, [form, rest @ ..]) if form.as_str() == "CMD" => Some(rest),
+            _ => None,
+        }
+    }
+
+    /// The commands that it runs.
+    pub fn commands(&self) -> &'m [Command] {
+        match self.test {
+            Test::Run(_, script) => &script.commands,
+            Test::Connect(_) | Test::Get(_) => &[],
+        }
+    }
+}
+
+impl Model {
+    /// The checks of a process.
+    pub fn health_checks(&self, at: impl Into<Option<ProcessRef>>) -> Vec<HealthCheck<'_>> {
+        let Some(at) = at.into() else { return Vec::new() };
+        match self.pod_of(at) {
+            Some(pod) => pod.probes.iter().map(|probe| of_pod(pod, probe)).collect(),
+            None => Vec::from_iter(of_container(self, at)),
+        }
+    }
+}
+
+fn of_pod<'m>(pod: &Pod, probe: &'m Probe) -> HealthCheck<'m> {
+    let (test, place) = match &probe.action {
+        Action::Run(words) => (Test::Run(words, &probe.script), words.span),
+        Action::Connect(port) => (Test::Connect(port), port.place()),
+        Action::Get(port) => (Test::Get(port), port.place()),
+    };
+    let is_readiness = pod.readiness.is_some_and(|readiness| readiness.contains(place));
+    let kind = if is_readiness { CheckKind::Readiness } else { CheckKind::Liveness };
+    HealthCheck { kind, test, timeout: probe.timeout.as_ref(), default_timeout: 1 }
+}
+
+fn of_container(model: &Model, at: ProcessRef) -> Option<HealthCheck<'_>> {
+    let process = model.process(at)?;
+    let (kind, test) = match process.health_words() {
+        Some(words) => (CheckKind::Container, Test::Run(words, process.health_script()?)),
+        None if process.health_is_off => return None,
+        None => {
+            let built = model.node_of(at)?.built.as_deref()?;
+            (CheckKind::Dockerfile, Test::Run(built.health_test.as_ref()?, built.health_script()?))
+        }
+    };
+    let timeout = process.health_limits.as_ref().and_then(|limits| limits.timeout.as_ref());
+    Some(HealthCheck { kind, test, timeout, default_timeout: 30 })
+}

@@ -1,0 +1,55 @@
+//! Finds a `server.properties` in a container whose image generates its own file from variables. Kafka never reads such a file, so it
+//! is not a node.
+
+use super::deployment::Process;
+use crate::kafka::node::Node;
+use crate::model::Model;
+use kraftlint_reading::by_name;
+use kraftlint_reading::container::{Mount, MountSource};
+use kraftlint_reading::source::path;
+
+impl Model {
+    /// The mount, or the `COPY` in the node's Dockerfile, that provides a `server.properties` which the node's image ignores.
+    pub fn unread_file<'m>(&'m self, node: &'m Node) -> Option<&'m Mount> {
+        let entry = node.entry.as_ref()?;
+        if !entry.pristine || entry.file.is_some() || !node.image.facts.ignores_other_files {
+            return None;
+        }
+
+        let process = self.process(node.process?)?;
+        self.stock_image(node)?;
+
+        let mut files = process.mounts.iter().chain(node.copied_files());
+        files.find(|mount| {
+            is_config(mount) && !is_named(process, mount) && !is_for_format(node, process, mount)
+        })
+    }
+}
+
+/// A single file with a name that only the configuration of a server has.
+fn is_config(mount: &Mount) -> bool {
+    const VARIANTS: [&str; 6] = ["", "custom", "kafka", "kraft", "sasl", "ssl"];
+    const FOLDERS: [&str; 4] = ["/etc/kafka", "/opt/kafka", "/etc/confluent", "/mnt/shared"];
+    let target = mount.target.as_str();
+    let name = path::file_name(target);
+    FOLDERS.iter().any(|folder| path::is_below(target, folder))
+        && matches!(mount.source, MountSource::Bind(..) | MountSource::Content(_))
+        && (name
+            .strip_suffix("server.properties")
+            .is_some_and(|start| VARIANTS.contains(&start.trim_end_matches(['-', '_', '.'])))
+            || by_name::NODE_FILES.contains(&name))
+}
+
+/// Does a command or variable of the service name the file?
+fn is_named(process: &Process, mount: &Mount) -> bool {
+    let target = mount.target.as_str();
+    process.actions().mentions(target)
+        || process.health_script().is_some_and(|script| script.mentions(target))
+        || process.values().any(|value| value.as_str().contains(target))
+}
+
+/// Does a script that the container starts format the storage with it?
+fn is_for_format(node: &Node, process: &Process, mount: &Mount) -> bool {
+    let mut files = node.formats.iter().flat_map(|format| &format.config);
+    process.has_command() && files.any(|file| file.as_str() == mount.path())
+}

@@ -1,0 +1,45 @@
+//! The side effects of deploying or starting a node, such as a paused rollout or a command that deletes its data.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::scripts::deploy_routines::Deploy;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
+
+/// How a node is deployed and started. Apart from `erasure_at_start`, it is only collected when two revisions are compared.
+#[derive(Debug, Default)]
+pub struct Handling {
+    /// Its operator is paused, or its playbook is told to restart nothing.
+    pub is_on_hold: bool,
+    /// The tag of the init image of Confluent's operator, which is the release of the operator.
+    pub operator_release: Option<String>,
+    /// A command or a task that deletes one of its data directories each time that it runs.
+    pub erasure: Option<Erasure>,
+    /// The same among the commands of its container and its init containers, before Kafka starts.
+    pub erasure_at_start: Option<Erasure>,
+    /// The scripts, units, targets and jobs that deploy the node, with the data that each of them deletes.
+    pub deploys: Vec<Deploy>,
+    /// The places of the scripts and units whose commands were followed.
+    pub scripts: Vec<Span>,
+    /// A digest of their code, without comments and messages.
+    pub code: u64,
+    /// A digest of the commands that this code runs, with the values of its variables.
+    pub commands: u64,
+    /// The values of the variables that this code reads, by the names of their container and themselves.
+    pub read_variables: BTreeMap<(String, String), Text>,
+    /// The variables of its container that only end up in a message.
+    pub logged_variables: BTreeSet<String>,
+    /// A digest of each command at its start whose effect is unknown.
+    pub unknown_commands: BTreeSet<u64>,
+    /// The same for each other service that has such commands and can write to its data.
+    pub other_services: BTreeMap<String, BTreeSet<u64>>,
+}
+
+/// The removal of a data directory.
+#[derive(Debug)]
+pub struct Erasure {
+    /// The command or the task.
+    pub place: Span,
+    /// The directory, as Kafka sees it.
+    pub dir: String,
+}

@@ -1,0 +1,55 @@
+//! Decides from the folder layout which nodes a file may concern.
+
+use crate::kafka::node::Node;
+use crate::model::Model;
+use crate::table::NodeRef;
+use kraftlint_reading::by_name;
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::path;
+
+impl Model {
+    /// The *setup* of a file: the nearest folder above it that contains nodes, directly or in a subfolder.
+    ///
+    /// The file says nothing about the nodes of other folders, because a repository may have many examples side by side. A folder for
+    /// scripts is skipped, even if one of its scripts starts a node: the scripts also apply to the folders next to it.
+    pub fn setup<'f>(&self, file: &'f str) -> &'f str {
+        setup(file, |folder| self.setups().contains_key(folder))
+    }
+
+    fn setups(&self) -> &HashMap<String, Vec<NodeRef>> {
+        self.setups.get_or_init(|| {
+            let mut all: HashMap<String, Vec<NodeRef>> = HashMap::default();
+            for node in &self.nodes {
+                for folder in path::upwards(&node.folder) {
+                    match all.get_mut(folder) {
+                        Some(nodes) => nodes.push(node.at),
+                        None => _ = all.insert(folder.to_owned(), vec![node.at]),
+                    }
+                }
+            }
+            all
+        })
+    }
+
+    /// The nodes in the setup of this file.
+    pub fn nodes_near(&self, file: &str) -> impl Iterator<Item = &Node> + Clone + use<'_> {
+        let setup = self.setup(file);
+        let (all, own) = match setup {
+            "" => (Some(&self.nodes), None),
+            _ => (None, self.setups().get(setup)),
+        };
+        all.into_iter().flatten().chain(own.into_iter().flatten().filter_map(|at| self.node(*at)))
+    }
+
+    /// Is the node in the setup of this file?
+    pub fn concerns(&self, file: &str, node: &Node) -> bool {
+        let setup = self.setup(file);
+        setup.is_empty() || path::is_below(&node.folder, setup)
+    }
+}
+
+/// [`Model::setup`] for those who do not have all nodes yet.
+pub fn setup(file: &str, has_nodes: impl Fn(&str) -> bool) -> &str {
+    let is_setup = |folder: &&str| has_nodes(folder) && !by_name::is_for_scripts(folder);
+    path::folders_above(file).find(is_setup).unwrap_or("")
+}

@@ -1,0 +1,7 @@
+//! Which files are used, and which nodes and settings files each one belongs to.
+
+pub mod config_scope;
+pub mod folders;
+pub mod note;
+pub mod possibly_unused;
+pub mod selection;

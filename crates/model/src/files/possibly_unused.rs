@@ -1,0 +1,75 @@
+//! Lookups for property files that may be unused: they fit a cluster, but nothing shows that a node runs with them. `load/src/select/`
+//! decides which files these are.
+
+use crate::uncertainty::doubts::{About, Doubts, Target};
+use crate::{Cluster, Model, Node, NodeRef};
+
+impl Model {
+    /// Whether the node only has a property file that may be unused.
+    pub fn may_be_unused(&self, node: &Node) -> bool {
+        has_doubt_about_use(&self.doubts, node)
+    }
+
+    /// The property files in a cluster of containers that may be unused, and that the containers can do without.
+    ///
+    /// While loading adds to the `doubts`, the model does not have them.
+    pub fn files_in_doubt(&self, doubts: &Doubts, cluster: &Cluster) -> Vec<NodeRef> {
+        let nodes = cluster.nodes.iter().filter_map(|at| self.node(*at));
+        if !nodes.clone().any(|node| has_doubt_about_use(doubts, node)) {
+            return Vec::new();
+        }
+        let (files, others): (Vec<&Node>, Vec<&Node>) =
+            nodes.partition(|node| has_doubt_about_use(doubts, node));
+        if others.iter().all(|node| node.process.is_none()) {
+            return Vec::new();
+        }
+        files.into_iter().filter(|file| !file.is_needed_by(&others)).map(|file| file.at).collect()
+    }
+
+    /// Whether all nodes of the cluster may be unused, as when its containers are written a second time.
+    pub fn may_all_be_unused(&self, cluster: &Cluster) -> bool {
+        let mut nodes = cluster.nodes.iter().filter_map(|at| self.node(*at));
+        !cluster.nodes.is_empty() && nodes.all(|node| self.may_be_unused(node))
+    }
+
+    /// The nodes that show where a cluster runs. A file that may be unused does not, unless the cluster only has such files.
+    pub fn placed_nodes<'m>(&'m self, cluster: &'m Cluster) -> impl Iterator<Item = &'m Node> + use<'m> {
+        let keeps_all = self.may_all_be_unused(cluster);
+        let nodes = cluster.nodes.iter().filter_map(|at| self.node(*at));
+        nodes.filter(move |node| keeps_all || !self.may_be_unused(node))
+    }
+
+    /// Whether the files show that all controllers, and all other nodes that surely run, are in one project.
+    pub fn is_in_one_project(&self, cluster: &Cluster) -> bool {
+        let nodes = cluster.nodes.iter().filter_map(|at| self.node(*at));
+        let mut projects =
+            nodes.filter(|node| node.is_controller() || !self.may_be_unused(node)).map(Node::project);
+        let first = projects.next();
+        projects.all(|project| Some(project) == first)
+    }
+}
+
+fn has_doubt_about_use(doubts: &Doubts, node: &Node) -> bool {
+    node.process.is_none()
+        && doubts.about(Target::File(node.anchor.file)).any(|doubt| doubt.about == About::InUse)
+}
+
+impl Node {
+    /// Whether the `containers` cannot do without the node of a `file`: it is a voter that has no container, or has a role that none has.
+    pub fn is_needed_by(&self, containers: &[&Node]) -> bool {
+        let has_container = containers.iter().any(|container| container.id() == self.id());
+        let is_listed = |container: &&Node| {
+            container.voter_ids().zip(self.id()).is_some_and(|(ids, id)| ids.contains(&id))
+        };
+        let controllers = containers.iter().filter(|container| container.is_meant_as_controller()).count();
+        let lacks_controllers =
+            |container: &&Node| container.quorum_addresses().is_some_and(|all| all.len() > controllers);
+
+        let is_missing_voter = !has_container && containers.iter().any(is_listed);
+        let is_missing_controller =
+            self.is_meant_as_controller() && (controllers == 0 || containers.iter().any(lacks_controllers));
+        is_missing_voter
+            || is_missing_controller
+            || self.is_broker() && !containers.iter().any(|container| container.is_broker())
+    }
+}

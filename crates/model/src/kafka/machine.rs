@@ -1,0 +1,46 @@
+//! What a node's settings show about the machine that it runs on: its address and its ports.
+
+use super::node::Node;
+use kraftlint_knowledge::kafka::address;
+
+impl Node {
+    /// The address at which other machines find the node, if its settings have one.
+    pub fn machine_address(&self) -> Option<&str> {
+        let as_voter = self.voters().and_then(|(_, voters)| voters.get(self.id()?)?.host());
+        let listeners = self.advertised().into_iter().chain(self.listeners()).flat_map(|(_, all)| all.iter());
+        let mut hosts = as_voter.into_iter().chain(listeners.filter_map(|listener| listener.host()));
+        hosts.find(|host| !host.is_empty() && !address::stays_on_machine(host) && !address::is_wildcard(host))
+    }
+
+    /// The host that all of its controllers have, if it advertises that one, too.
+    pub fn host_of_whole_quorum(&self) -> Option<String> {
+        let controllers = self.quorum_addresses()?;
+        let host = &controllers.first()?.host;
+        let (_, advertised) = self.advertised()?;
+
+        let is_there = advertised.iter().any(|listener| listener.host.as_str().eq_ignore_ascii_case(host));
+        let are_all_there = controllers.iter().all(|controller| controller.host == *host);
+        (is_there && are_all_there).then(|| host.to_string())
+    }
+
+    /// The known ports of its listeners.
+    pub fn listener_ports(&self) -> Vec<u16> {
+        let listeners = self.listeners().into_iter().flat_map(|(_, all)| all.iter());
+        listeners.filter_map(|listener| listener.port()).collect()
+    }
+
+    /// Do the settings put two nodes on different machines? One machine may have several names, but has each port once.
+    pub fn is_on_other_machine_than(&self, other: &Node) -> bool {
+        let (ports, other_ports) = (self.listener_ports(), other.listener_ports());
+        let share_port = ports.iter().any(|port| other_ports.contains(port));
+
+        if let Some((own, theirs)) = self.machine_address().zip(other.machine_address()) {
+            return own != theirs
+                && (share_port || ports.is_empty() || address::is_ip(own) && address::is_ip(theirs));
+        }
+        let controllers = self.quorum_addresses().unwrap_or_default();
+        share_port
+            && self.id() != other.id()
+            && controllers.iter().any(|one| !address::stays_on_machine(&one.host))
+    }
+}

@@ -1,0 +1,106 @@
+//! The controllers that a node names, and whether it is meant to be one of them.
+
+use std::borrow::Cow;
+
+use super::node::Node;
+use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_knowledge::kafka::{address, voter};
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::text::Text;
+
+/// A voter, or a bootstrap server of the quorum.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Address<'n> {
+    /// In lower case. Each loopback address is `localhost`.
+    pub host: Cow<'n, str>,
+    /// A bootstrap server has none.
+    pub id: Option<i32>,
+    /// Its port.
+    pub port: u16,
+}
+
+impl<'n> Address<'n> {
+    fn new(id: Option<i32>, host: &'n str, port: u16) -> Address<'n> {
+        let host = if address::is_loopback(host) { "localhost" } else { host };
+        Address { host: address::lower(host), id, port }
+    }
+}
+
+impl Node {
+    /// The node's list of voters or bootstrap servers.
+    pub fn quorum_list(&self) -> Option<&Text> {
+        let keys = ["controller.quorum.voters", "controller.quorum.bootstrap.servers"];
+        keys.iter().find_map(|key| self.settings.get(key)).map(|setting| &setting.value)
+    }
+
+    /// The entries of that list, sorted. `None` if there are none, or if a part is unknown.
+    pub fn quorum_addresses(&self) -> Option<Vec<Address<'_>>> {
+        let mut all = Vec::new();
+        match self.voters() {
+            Some((_, voters)) if voters.incomplete => return None,
+            Some((_, voters)) => {
+                for voter in voters.iter() {
+                    all.push(Address::new(Some(voter.id?), voter.host()?, voter.port()?));
+                }
+            }
+            None => {
+                for server in voter::bootstrap_servers(self.quorum_list()?.slice()) {
+                    all.push(Address::new(None, server.address?.host.known()?, server.address?.port()?));
+                }
+            }
+        }
+        all.order();
+        (!all.is_empty()).then_some(all)
+    }
+
+    /// Whether the node names static voters; `None` if that is unknown.
+    pub fn has_static_voters(&self) -> Option<bool> {
+        match self.settings.get("controller.quorum.voters") {
+            Some(setting) if setting.value.slice().is_all_hole() => None,
+            Some(setting) => Some(!setting.value.as_str().trim().is_empty()),
+            None => self.is_complete().then_some(false),
+        }
+    }
+
+    /// Are its controllers on several machines?
+    pub fn quorum_spans_hosts(&self) -> bool {
+        let Some(list) = self.quorum_list() else { return false };
+        let mut hosts: Vec<&str> = match self.voters() {
+            Some((_, voters)) => voters.iter().filter_map(|voter| voter.host()).collect(),
+            None => voter::bootstrap_servers(list.slice())
+                .iter()
+                .filter_map(|s| s.address?.host.known())
+                .collect(),
+        };
+        hosts.retain(|host| !address::is_loopback(host));
+        hosts.dedup();
+        hosts.len() > 1
+    }
+
+    /// Is it a controller? Without valid roles, it is meant as one if it is among its own voters, or opens a controller listener.
+    pub fn is_meant_as_controller(&self) -> bool {
+        if self.is_controller() || self.is_broker() || !self.is_kraft() {
+            return self.is_controller();
+        }
+        match self.voters().zip(self.id()) {
+            Some(((_, voters), id)) => voters.get(id).is_some(),
+            None => self.controller_listeners().is_some_and(|listeners| !listeners.is_empty()),
+        }
+    }
+
+    /// Whether the node is [meant as a controller](Node::is_meant_as_controller), or its roles are unknown.
+    pub fn may_be_controller(&self) -> bool {
+        self.roles().is_none() || self.is_meant_as_controller()
+    }
+
+    /// Does it connect to the controllers? A ZooKeeper-mode broker does while it migrates.
+    pub fn needs_controllers(&self) -> bool {
+        if self.is_kraft() {
+            return true;
+        }
+        let flag =
+            self.settings.get("zookeeper.metadata.migration.enable").and_then(|flag| flag.value.known());
+        flag.is_some_and(|flag| flag.trim().eq_ignore_ascii_case("true"))
+            && self.versions.meets(VersionSet::between((3, 4, 0), (4, 0, 0)))
+    }
+}

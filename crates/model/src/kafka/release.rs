@@ -1,0 +1,42 @@
+//! Lookups for the Kafka release of a node, based on the evidence that the loader has collected.
+
+use super::node::Node;
+use super::release_evidence::{Evidence, Witness};
+use kraftlint_knowledge::kafka::newer::NewerRelease;
+
+impl Node {
+    /// Whether an option or a file names the node's Kafka release directly, so that it was not inferred.
+    pub fn is_release_told(&self) -> bool {
+        self.evidence.first().is_some_and(|e| e.witness <= Witness::Path)
+    }
+
+    /// True for a Kafka before 3.0. In that case, `versions` has the first release of the catalog, which reads
+    /// settings in the same way, and later features are not checked.
+    pub fn is_early(&self) -> bool {
+        self.evidence.last().is_some_and(|e| e.named.early)
+    }
+
+    /// Adds evidence for the node's release, and sets `versions` to the releases that it names.
+    pub fn conclude(&mut self, evidence: Evidence) {
+        self.versions = evidence.named.versions;
+        // Few nodes have more than one piece of evidence.
+        self.evidence.reserve_exact(1);
+        self.evidence.push(evidence);
+    }
+
+    /// The release that the files name for a node, if the catalog does not have it yet.
+    pub fn newer_release(&self) -> Option<NewerRelease> {
+        let evidence = self.evidence.first().filter(|_| self.is_release_told())?;
+        NewerRelease::named_in(&evidence.words, self.versions)
+    }
+
+    /// The releases that a node may run, for people. One that is newer than the catalog keeps its own number.
+    pub fn describe_release(&self) -> String {
+        self.newer_release().map_or_else(|| self.versions.describe(), |newer| newer.to_string())
+    }
+
+    /// The release of a node, if it may have settings that the catalog lacks.
+    pub fn newer_series(&self) -> Option<NewerRelease> {
+        self.newer_release().filter(|newer| newer.is_new_series())
+    }
+}

@@ -1,0 +1,84 @@
+//! Looks up the nodes that come from one workload, such as the pods of a StatefulSet.
+
+use super::node::Node;
+use crate::deployments::variant::Variant;
+use crate::model::Model;
+use crate::table::ProcessRef;
+use crate::uncertainty::doubts::{About, Aspect, Target};
+
+impl Model {
+    /// How many containers or pods the node represents; `None` if that is unknown.
+    pub fn copies(&self, node: &Node) -> Option<u32> {
+        if self.ordinal(node).is_some() { Some(1) } else { self.replicas(node) }
+    }
+
+    /// How many containers or pods the node's workload has; `None` if that is unknown.
+    pub fn replicas(&self, node: &Node) -> Option<u32> {
+        let count = self.process_of(node).and_then(|process| process.workload().count.as_ref());
+        count.map_or(Some(1), |count| count.number())
+    }
+
+    /// The node's index in its workload, if each copy is a node of its own.
+    pub fn ordinal(&self, node: &Node) -> Option<u32> {
+        self.process_of(node)?.instance.ordinal
+    }
+
+    /// Whether the node is one of several that a workload, an operator or an inventory generates from one definition.
+    pub fn is_numbered(&self, node: &Node) -> bool {
+        node.member.is_some() || node.host.is_some() || self.ordinal(node).is_some()
+    }
+
+    /// The node's name without its index: `shop/kafka` for `shop/kafka-0`. With an operator, this is the name of the cluster, and on a
+    /// host, the name of the template.
+    pub fn workload_name<'n>(&self, node: &'n Node) -> &'n str {
+        if let Some(name) = node.member.as_ref().map(|member| &member.cluster).or(node.template.as_ref()) {
+            return name;
+        }
+        let numbered = self.ordinal(node).and(node.name.rsplit_once('-'));
+        numbered.map_or(&node.name, |(name, _)| name)
+    }
+
+    /// The overlay, values file or inventory that produces the node.
+    pub fn variant_of(&self, node: &Node) -> Option<&Variant> {
+        match &node.host {
+            Some(host) => self.variants.inventories.get(&host.inventory),
+            None => self.variants.made.get(self.deployment_of(node.process)?.maker()?),
+        }
+    }
+
+    /// Whether the node's id is set to its whole numbered name, such as `kafka-0`.
+    pub fn has_name_as_id(&self, node: &Node) -> bool {
+        let name = self.process_of(node).and_then(|process| process.instance.numbered_name());
+        name.zip(node.id_setting()).is_some_and(|(name, id)| id.value.as_str() == name)
+    }
+
+    /// Whether both nodes come from the same workload.
+    pub fn are_siblings(&self, a: &Node, b: &Node) -> bool {
+        a == b
+            || self
+                .process_of(a)
+                .zip(self.process_of(b))
+                .is_some_and(|(a, b)| a.instance.is_sibling_of(&b.instance))
+    }
+
+    /// All nodes of the node's workload in order, including the node itself.
+    pub fn siblings<'m>(&'m self, node: &'m Node) -> Vec<&'m Node> {
+        let Some((own, process)) = node.process.zip(self.process_of(node)) else { return vec![node] };
+        let at = |process: usize| ProcessRef { process, ..own };
+        // The processes of a workload follow each other.
+        let belongs = |index: &usize| {
+            self.process(at(*index)).is_some_and(|other| other.instance.is_sibling_of(&process.instance))
+        };
+        let first = (0..own.process).rev().take_while(belongs).last().unwrap_or(own.process);
+        (first..).take_while(belongs).filter_map(|index| self.node_of(at(index))).collect()
+    }
+
+    /// Is the node scaled to zero, while no command scales it up?
+    pub fn is_parked(&self, node: &Node) -> bool {
+        if self.replicas(node) != Some(0) || self.is_in_doubt(node, Aspect::Count, None) {
+            return false;
+        }
+        let mut own = self.doubts.about(Target::Node(node.at));
+        !own.any(|doubt| doubt.about == About::Aspect(Aspect::Count))
+    }
+}

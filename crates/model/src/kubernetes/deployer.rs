@@ -1,0 +1,56 @@
+//! Looks up which controller applies the manifests of a node, and to which namespace.
+
+use super::applied::{Placed, Target};
+use crate::kafka::node::Node;
+use crate::model::Model;
+use kraftlint_reading::text::Text;
+
+pub use super::applied::Deployer;
+
+impl Model {
+    /// The controller that applies the files of a node once they are merged.
+    pub fn deployer_of(&self, node: &Node) -> Option<Deployer> {
+        self.placement_of(node)?.targets.iter().find_map(|target| target.by.deployer)
+    }
+
+    /// Where the workload of a node goes, or the resource of its operator.
+    pub fn placement_of(&self, node: &Node) -> Option<&Placed> {
+        let folder = self.deployment_of(node.process)?.folder.clone();
+        self.applied.objects.get(&(folder, self.process_of(node)?.workload().name.span()))
+    }
+}
+
+/// An object is no longer applied to a namespace.
+#[derive(Debug, Clone, Copy)]
+pub struct Move<'m> {
+    /// The title of its later applier.
+    pub by: &'m str,
+    /// That namespace, in the earlier revision.
+    pub from: &'m Text,
+    /// One that it goes to.
+    pub to: &'m Text,
+}
+
+/// The first namespace that an object leaves.
+pub fn moved<'m>(old: &'m Placed, new: &'m Placed) -> Option<Move<'m>> {
+    let is_new = |target: &&Target| old.targets.iter().all(|was| was.by.title != target.by.title);
+    let added = Vec::from_iter(new.targets.iter().filter(is_new));
+
+    for was in &old.targets {
+        let Some(from) = &was.namespace else { continue };
+        let mut heirs = Vec::from_iter(new.targets.iter().filter(|is| is.by.title == was.by.title));
+        // A base may still be applied by hand when it gets its first overlay.
+        if heirs.is_empty() && was.by.deployer.is_some() {
+            heirs.extend(added.iter().copied().filter(|is| is.by.deployer.is_some()));
+        }
+
+        let may_stay = |is: &&Target| is.namespace.as_ref().is_none_or(|to| to.as_str() == from.as_str());
+        if heirs.iter().chain(&added).any(may_stay) {
+            continue;
+        }
+        if let Some(heir) = heirs.last() {
+            return Some(Move { by: &heir.by.title, from, to: heir.namespace.as_ref()? });
+        }
+    }
+    None
+}

@@ -1,0 +1,19 @@
+//! Looks up how Kubernetes updates the workload of a node.
+
+use crate::kafka::node::Node;
+pub use crate::kubernetes::admission::{Admission, BadValue, Fault, FixedObject, Updates};
+use crate::model::Model;
+
+impl Model {
+    /// How Kubernetes updates the workload of a node.
+    pub fn updates_of(&self, node: &Node) -> Option<&Updates> {
+        let name = self.process_of(node)?.workload().name.as_str();
+        self.deployment_of(node.process)?.admission.as_ref()?.workloads.get(name)
+    }
+
+    /// Does `rollingUpdate.partition` keep the pod of this node out of each rollout, also of `rollout restart`?
+    pub fn is_held_back(&self, node: &Node) -> bool {
+        let ordinal = self.process_of(node).and_then(|process| process.instance.ordinal);
+        ordinal.zip(self.updates_of(node)).is_some_and(|(ordinal, updates)| ordinal < updates.first_updated)
+    }
+}

@@ -1,0 +1,311 @@
+//! [`Model`] and [`Cluster`], the top-level results of loading.
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, OnceLock};
+
+use crate::clients::application::ForeignSetting;
+use crate::clients::build_folders::BuiltFrom;
+use crate::clients::client::{Client, ClientKind, Tool, Topic, TopicFile};
+use crate::clients::connector::Connector;
+use crate::clients::neighbour::Neighbour;
+use crate::clients::size_limits::SizeLimits;
+use crate::compose::launch::Launch;
+use crate::compose::project_name::ProjectName;
+use crate::compose::projects::ComposeFacts;
+use crate::compose::stage::Stage;
+use crate::deployments::deployment::Deployment;
+use crate::deployments::host::Hosts;
+use crate::deployments::referenced_paths::Paths;
+use crate::diff::accepted_deletions::Deletions;
+use crate::files::note::FileNote;
+use crate::files::selection::FileSelection;
+use crate::kafka::node::Node;
+use crate::kubernetes::applied::Applied;
+use crate::kubernetes::bitnami::BitnamiRelease;
+use crate::kubernetes::resources::Index;
+use crate::kubernetes::topic::TopicResource;
+use crate::network::places::index::Places;
+use crate::scripts::command_origin::Origin;
+use crate::scripts::files::Scripts;
+use crate::snapshots::nodes::{Finished, View};
+use crate::storage::partly_known::HoleSources;
+use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
+use crate::uncertainty::doubts::Doubts;
+use crate::uncertainty::unread::{Excerpt, Unread};
+use kraftlint_knowledge::kafka::cluster_id::ClusterId;
+use kraftlint_knowledge::script::{DynamicSetting, Format, ScramUser, Script};
+use kraftlint_reading::compose::Problem;
+use kraftlint_reading::gap::Gap;
+use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::properties::Properties;
+use kraftlint_reading::source::{FileId, Sources, Span};
+use kraftlint_reading::text::Text;
+
+/// The result of loading: the files, the model built from them, and its clusters.
+#[derive(Debug)]
+pub struct Loaded {
+    /// Every file that was read.
+    pub sources: Sources,
+    /// How each file was used.
+    pub notes: Vec<FileNote>,
+    /// The comments that may contain instructions for kraftlint, such as `kraftlint: ignore`.
+    pub comments: Vec<Span>,
+    /// Everything that the files define.
+    pub model: Model,
+    /// Which nodes, clients and topics belong together.
+    pub clusters: Clusters,
+    /// If there are files saved from running nodes: the same paths, loaded in the other views. The checks take them out.
+    pub other_views: Vec<(View, Loaded)>,
+    /// If a missing `.env` has an example: the same files without its values if this model has them, and the other way round. The
+    /// checks take it out.
+    pub counterpart: Option<Box<Loaded>>,
+}
+
+/// Everything that the checked files define: deployments, nodes, clients, topics and scripts.
+///
+/// The clusters are kept separately, in [`Loaded`], so that code which only gets the model cannot compare the nodes of a cluster.
+#[derive(Debug, Default)]
+pub struct Model {
+    /// Every deployment, with the processes that it runs.
+    pub deployments: Table<DeploymentRef, Deployment>,
+    /// How the Compose projects are started.
+    pub compose: ComposeFacts,
+    /// The machines on which programs run outside containers.
+    pub hosts: Hosts,
+    /// The files with server settings that are not checked as nodes.
+    pub selection: FileSelection,
+    /// The reasons why what runs may differ from the files. They make findings and the results of the six checks less certain.
+    pub doubts: Doubts,
+    /// Property files with Kafka configuration, for rules that check their text.
+    pub documents: Vec<Document>,
+    /// Every Kafka node.
+    pub nodes: Table<NodeRef, Node>,
+    /// What the holes in the data locations of nodes stand for. Only collected when two revisions are compared.
+    pub hole_sources: HoleSources,
+    /// What the files saved from running nodes have added.
+    pub finished: Finished,
+    /// An index of the Kubernetes resources by name. Built on first use.
+    pub(crate) kubernetes: OnceLock<Index>,
+    /// For a file that was not read, all files that count with it: the templates and values of a chart. Only collected for a plan.
+    pub unread_inputs: HashMap<FileId, Vec<crate::diff::node_inputs::File>>,
+    /// The commands and controllers that apply manifests and charts to Kubernetes.
+    pub applied: Applied,
+    /// The Helm releases of Bitnami's Kafka chart.
+    pub bitnami_releases: Vec<BitnamiRelease>,
+    /// Further facts about the Helm charts that were rendered.
+    pub chart_notes: crate::kubernetes::charts::ChartNotes,
+    /// The manifests with a syntax error that show no sign of a node.
+    pub broken_beside_nodes: HashSet<FileId>,
+    /// The values in manifests that every overlay replaces.
+    pub replaced_values: BTreeSet<Span>,
+    /// The overlays, values files and inventories.
+    pub variants: crate::deployments::variant::Variants,
+    /// Every client.
+    pub clients: Vec<Client>,
+    /// Every known program that runs next to the brokers.
+    pub neighbours: Vec<Neighbour>,
+    /// The connectors that Connect workers run.
+    pub connectors: Vec<Connector>,
+    /// Settings that belong to another client library than the one that gets them. They are found in code and commands about which
+    /// nothing else may be known.
+    pub foreign_settings: Vec<ForeignSetting>,
+    /// Every topic that a command creates.
+    pub topics: Vec<Topic>,
+    /// The property files with the settings of topics, by their cluster.
+    pub topic_files: HashMap<Option<ClusterRef>, Vec<TopicFile>>,
+    /// The message size limits that were only found by their names.
+    pub size_limits: SizeLimits,
+    /// Every `KafkaTopic` resource.
+    pub topic_resources: Vec<TopicResource>,
+    /// The deletions that the user has accepted.
+    pub deletions: Deletions,
+    /// The Kafka tools, such as `kafka-topics`, that containers run against a broker.
+    pub tools: Vec<Tool>,
+    /// An index of the host names and addresses of nodes and services.
+    pub places: Places,
+    /// The nodes in each folder or below it. Built on first use, which must come after all nodes are added.
+    pub(crate) setups: OnceLock<HashMap<String, Vec<NodeRef>>>,
+    /// The folders from which the images of applications are built. Computed on first use.
+    pub(crate) built_from: OnceLock<BuiltFrom>,
+    /// The dynamic broker settings that commands store in clusters. Computed on first use.
+    pub(crate) dynamic_settings: OnceLock<Vec<DynamicSetting>>,
+    /// Problems in files that do not belong to any project.
+    pub problems: Vec<Problem>,
+    /// Mistakes in the files of Ansible, Helm and Kustomize.
+    pub slips: Vec<crate::deployments::template_mistakes::Slips>,
+    /// What looks like a deployment, but was not read.
+    pub unread: Vec<Unread>,
+    /// The settings that templates and scripts contain as literal text, file by file.
+    pub excerpts: Vec<Excerpt>,
+    /// `kraftlint:` comments in files that were only searched. One that seems unused may be needed by another run.
+    pub other_comments: Vec<Span>,
+    /// What readers skipped to stay within a limit.
+    pub left_out: Vec<Gap>,
+    /// What exists at the paths that deployments mount or include.
+    pub paths: Paths,
+    /// Shell scripts, systemd units and makefiles.
+    pub scripts: Scripts,
+    /// The parsed commands of scripts and pipelines, each with its origin. Read them through [`Model::all_scripts`].
+    pub commands: Vec<(Origin, Arc<Script>)>,
+    /// The saved output of Kafka's tools, one for each `--state`.
+    pub states: Vec<crate::snapshots::cluster_state::SavedState>,
+}
+
+impl Model {
+    /// Adds a node, sets its [`Node::at`], and returns that reference.
+    pub fn add(&mut self, node: Node) -> NodeRef {
+        let at = self.nodes.next();
+        self.nodes.push(Node { at, ..node })
+    }
+
+    /// The files of all deployments that are not on Kubernetes, such as Compose projects.
+    pub fn files_of_deployments(&self) -> HashSet<FileId> {
+        self.deployments
+            .iter()
+            .filter(|deployment| !deployment.is_kubernetes())
+            .flat_map(|deployment| deployment.files.iter().copied())
+            .collect()
+    }
+
+    /// The node that `at` refers to.
+    pub fn node(&self, at: NodeRef) -> Option<&Node> {
+        self.nodes.get(at)
+    }
+
+    /// Calls `update` with each of these nodes and the value that was found for it.
+    ///
+    /// A search borrows the whole model, so it collects its results first and stores them with this.
+    pub fn update_nodes<T>(&mut self, found: Vec<(NodeRef, T)>, mut update: impl FnMut(&mut Node, T)) {
+        for (at, value) in found {
+            if let Some(node) = self.nodes.get_mut(at) {
+                update(node, value);
+            }
+        }
+    }
+
+    /// The stage of the Compose project that runs a container.
+    pub fn stage_of(&self, process: Option<ProcessRef>) -> Option<&Stage> {
+        self.compose.stages.all.get(&process?.deployment)
+    }
+
+    /// The stage of the first node of a cluster.
+    pub fn stage_of_cluster(&self, cluster: &Cluster) -> Option<&Stage> {
+        self.stage_of(self.node(*cluster.nodes.first()?)?.process)
+    }
+
+    /// How the Compose project of a node is started.
+    pub fn launch_of(&self, node: &Node) -> Option<&Launch> {
+        self.compose.launches.get(&node.process?.deployment)
+    }
+
+    /// The name of the Compose project of a node.
+    pub fn project_name(&self, node: &Node) -> Option<&ProjectName> {
+        self.compose.project_names.get(&node.process?.deployment)
+    }
+
+    /// The likeliest name of a node's project, on any platform.
+    pub fn likeliest_project_name(&self, node: &Node) -> Option<&str> {
+        match self.project_name(node) {
+            Some(project) => project.name.as_deref(),
+            None => self.deployments.get(node.process?.deployment)?.name.as_deref(),
+        }
+    }
+}
+
+/// The clusters of a run.
+pub type Clusters = Table<ClusterRef, Cluster>;
+
+/// The cluster of each node.
+pub fn cluster_of(clusters: &Clusters, model: &Model) -> Table<NodeRef, Option<ClusterRef>> {
+    let mut of: Table<_, _> = vec![None; model.nodes.len()].into();
+    for (at, cluster) in clusters.entries() {
+        for node in &cluster.nodes {
+            if let Some(slot) = of.get_mut(*node) {
+                *slot = Some(at);
+            }
+        }
+    }
+    of
+}
+
+/// One `[[cluster]]`: the nodes of these files or folders are one complete cluster.
+#[derive(Debug, Clone, Default)]
+pub struct ClusterGroup {
+    /// `name`.
+    pub name: Option<String>,
+    /// `paths`: files or folders, relative to the working directory.
+    pub paths: Vec<String>,
+}
+
+/// A parsed property file.
+#[derive(Debug)]
+pub struct Document {
+    /// The file.
+    pub file: FileId,
+    /// Its properties.
+    pub properties: Arc<Properties>,
+    /// What it configures.
+    pub kind: DocumentKind,
+    /// The node that it configures, if any.
+    pub node: Option<NodeRef>,
+    /// The client that it configures, if any.
+    pub client: Option<usize>,
+}
+
+impl Document {
+    /// The `server.properties` of a node.
+    pub fn of_node(file: FileId, properties: Arc<Properties>, node: NodeRef) -> Document {
+        Document { file, properties, kind: DocumentKind::Server, node: Some(node), client: None }
+    }
+}
+
+/// What a property file configures.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DocumentKind {
+    /// A broker or controller.
+    Server,
+    /// A client.
+    Client(ClientKind),
+    /// A formatted log directory.
+    Meta,
+}
+
+/// Nodes that belong together, and what belongs to them. Clients and topics are indexes into the [`Model`].
+#[derive(Debug, Default, Clone)]
+pub struct Cluster {
+    /// Unique in the run.
+    pub name: String,
+    /// Does every voter have a node here?
+    pub complete: bool,
+    /// True if the user says that these are all of its nodes.
+    pub declared: bool,
+    /// Why these nodes are one cluster, for display.
+    pub evidence: Vec<String>,
+    /// Its nodes.
+    pub nodes: Vec<NodeRef>,
+    /// Its clients.
+    pub clients: Vec<usize>,
+    /// The settings for this cluster in the clients of other clusters.
+    pub guests: Vec<BootstrapRef>,
+    /// The settings of its own clients that are for another cluster, sorted.
+    pub elsewhere: Vec<(BootstrapRef, ClusterRef)>,
+    /// The programs beside its brokers.
+    pub neighbours: Vec<usize>,
+    /// Its topics.
+    pub topics: Vec<usize>,
+    /// The tools that containers run against it.
+    pub tools: Vec<usize>,
+    /// Cluster ids in commands and files for this cluster that do not name a node.
+    pub ids: Vec<ClusterId>,
+    /// Format commands for this cluster that do not name a node.
+    pub formats: Vec<Format>,
+    /// The users for SCRAM that commands may create in it.
+    pub scram_users: Vec<ScramUser>,
+    /// What Kafka's tools have said about it.
+    pub state: Option<Arc<kraftlint_reading::state::State>>,
+}
+
+/// A value that is not in any file: settings that an image or Kafka adds are shown at `anchor`.
+pub fn given(value: &str, anchor: Span) -> Text {
+    Text::decoded(value, anchor)
+}

@@ -1,0 +1,82 @@
+//! From a name or a reference to its process, and from there to what it runs.
+
+use crate::clients::client::{Runner, Tool};
+use crate::clients::neighbour::Neighbour;
+use crate::deployments::deployment::{Deployment, Platform, Process};
+use crate::kafka::node::Node;
+use crate::model::Model;
+use crate::table::{DeploymentRef, ProcessRef};
+use kraftlint_knowledge::kafka::address;
+
+impl Model {
+    /// The process that `at` refers to.
+    pub fn process(&self, at: ProcessRef) -> Option<&Process> {
+        self.deployments.get(at.deployment)?.processes.get(at.process)
+    }
+
+    /// The deployment of a process.
+    pub fn deployment_of(&self, at: impl Into<Option<ProcessRef>>) -> Option<&Deployment> {
+        self.deployments.get(at.into()?.deployment)
+    }
+
+    /// The platform that starts a process. Without a process, this is [`Platform::Host`].
+    pub fn platform(&self, at: impl Into<Option<ProcessRef>>) -> &Platform {
+        self.deployment_of(at).map_or(&Platform::Host, |deployment| &deployment.platform)
+    }
+
+    /// Like [`Model::process`], but mutable.
+    pub fn process_mut(&mut self, at: ProcessRef) -> Option<&mut Process> {
+        self.deployments.get_mut(at.deployment)?.processes.get_mut(at.process)
+    }
+
+    /// The process with this name in its deployment.
+    pub fn process_named(&self, deployment: DeploymentRef, name: &str) -> Option<ProcessRef> {
+        let by_name = &self.places.deployments.get(deployment)?.by_name;
+        let name_of = |process: usize| Some(self.process(ProcessRef { deployment, process })?.name.as_str());
+        let process = *by_name.get(by_name.partition_point(|at| name_of(*at) < Some(name)))?;
+        (name_of(process) == Some(name)).then_some(ProcessRef { deployment, process })
+    }
+
+    /// The only process of a deployment that other containers know by this name. Of the pods of one workload, it is the first.
+    pub fn process_at(&self, deployment: DeploymentRef, host: &str) -> Option<ProcessRef> {
+        let (first, others) =
+            self.places.deployments.get(deployment)?.called(&address::lower(host)).split_first()?;
+        let instance = |process| Some(&self.process(ProcessRef { deployment, process })?.instance);
+        let own = instance(first.process?)?;
+        others
+            .iter()
+            .all(|other| other.process.and_then(instance).is_some_and(|other| other.is_sibling_of(own)))
+            .then_some(ProcessRef { deployment, process: first.process? })
+    }
+
+    /// The name of the container or script that runs a tool.
+    pub fn runner<'m>(&'m self, tool: &'m Tool) -> &'m str {
+        match (&tool.name, &tool.runner) {
+            (Some(name), _) | (None, Runner::Script { name, .. }) => name,
+            (None, Runner::Container(at)) => self.process(*at).map_or("", |process| process.name.as_str()),
+        }
+    }
+
+    /// The nodes of a deployment.
+    pub fn nodes_of(&self, deployment: DeploymentRef) -> impl Iterator<Item = &Node> {
+        let nodes = self.places.deployments.get(deployment).map_or(&[][..], |names| &names.nodes);
+        nodes.iter().filter_map(|node| self.node((*node)?))
+    }
+
+    /// The program beside the brokers that runs as process `at`.
+    pub fn neighbour_of(&self, at: ProcessRef) -> Option<&Neighbour> {
+        self.neighbours.get(self.places.deployments.get(at.deployment)?.neighbours.get(at.process).copied()??)
+    }
+
+    /// The node that runs as process `at`.
+    pub fn node_of(&self, at: ProcessRef) -> Option<&Node> {
+        self.node(self.places.deployments.get(at.deployment)?.nodes.get(at.process).copied()??)
+    }
+}
+
+impl Node {
+    /// The deployment that runs a node, if it is in a container.
+    pub fn project(&self) -> Option<DeploymentRef> {
+        self.process.map(|at| at.deployment)
+    }
+}

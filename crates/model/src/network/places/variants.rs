@@ -1,0 +1,105 @@
+//! Compose projects that are variants of one stack. Only one of them runs at a time, so they share no host names.
+
+use crate::deployments::deployment::Process;
+use crate::kafka::node::Node;
+use crate::model::Model;
+use crate::table::DeploymentRef;
+use kraftlint_knowledge::kafka::address;
+use kraftlint_reading::hash::{HashMap, HashSet};
+
+/// How many projects with one name are compared. Any further ones count as variants too.
+pub(super) const MOST_VARIANTS: usize = 64;
+
+impl Model {
+    /// Whether `other`, which has a service called `host`, is a variant of `project`.
+    pub(super) fn is_variant(&self, project: DeploymentRef, other: DeploymentRef, host: &str) -> bool {
+        if other == project || self.deployments.get(other).is_none_or(|other| other.is_kubernetes()) {
+            return false;
+        }
+        self.repeats_nodes(project, other, host) || self.competes_for_host(project, other, host)
+    }
+
+    /// Whether both projects define the same nodes.
+    fn repeats_nodes(&self, project: DeploymentRef, other: DeploymentRef, host: &str) -> bool {
+        let by_id: HashMap<i32, &Node> =
+            self.nodes_of(project).filter_map(|node| Some((node.id()?, node))).collect();
+        let mut repeated_services = 0;
+        for theirs in self.nodes_of(other) {
+            let Some(ours) = theirs.id().and_then(|id| by_id.get(&id)) else { continue };
+            let is_repeated = self.service_name(ours) == self.service_name(theirs);
+            repeated_services += usize::from(is_repeated);
+
+            // The files of two machines may repeat one node by mistake, but then they lack voters.
+            let is_renamed = self.claims(ours, host) && self.service_name(theirs) == Some(host);
+            let is_rival = (is_repeated || is_renamed)
+                && ours.folder == theirs.folder
+                && self.has_all_voters(project, ours);
+            if is_rival || repeated_services > 1 {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// Whether two whole clusters in one folder cannot run together, because their nodes need the same host port or container name.
+    fn competes_for_host(&self, project: DeploymentRef, other: DeploymentRef, host: &str) -> bool {
+        let named = self.process_at(other, host).and_then(|at| self.node_of(at));
+        let Some((ours, theirs)) = self.nodes_of(project).next().zip(named) else { return false };
+        if ours.folder != theirs.folder
+            || !self.has_all_voters(project, ours)
+            || !self.has_all_voters(other, theirs)
+            || self.may_be_name_of_machine(theirs, host)
+        {
+            return false;
+        }
+
+        // A node with a profile need not run when the rest of its project does.
+        let claims_of = |deployment| {
+            let processes = self.nodes_of(deployment).filter_map(|node| self.process_of(node));
+            processes.filter(|process| process.workload().profiles.is_empty()).flat_map(exclusive_claims)
+        };
+        let taken: HashSet<Claim<'_>> = claims_of(project).collect();
+        claims_of(other).any(|claim| taken.contains(&claim))
+    }
+
+    /// Whether the node may run on a machine of its own that is called `host`: it advertises that name with a published port, and
+    /// does not advertise `localhost`.
+    fn may_be_name_of_machine(&self, node: &Node, host: &str) -> bool {
+        let Some((_, advertised)) = node.advertised() else { return false };
+        let mut named = advertised.iter().filter(|listener| listener.host() == Some(host));
+        named.any(|listener| listener.port().is_none_or(|port| self.is_machine_port(node, port)))
+            && !advertised.iter().any(|listener| listener.host().is_some_and(address::is_loopback))
+    }
+
+    fn service_name(&self, node: &Node) -> Option<&str> {
+        self.process_of(node).map(|process| process.name.as_str())
+    }
+
+    fn has_all_voters(&self, project: DeploymentRef, node: &Node) -> bool {
+        let controllers = self.nodes_of(project).filter(|node| node.is_meant_as_controller()).count();
+        node.quorum_addresses().is_some_and(|voters| voters.len() <= controllers)
+    }
+}
+
+/// Something that only one container of a host can have.
+#[derive(PartialEq, Eq, Hash)]
+enum Claim<'m> {
+    ContainerName(&'m str),
+    Port { address: &'m str, number: u16, protocol: &'m str },
+}
+
+fn exclusive_claims(process: &Process) -> Vec<Claim<'_>> {
+    let name = process.instance.container_name().and_then(|name| name.known());
+    let mut claims = Vec::from_iter(name.map(Claim::ContainerName));
+    for port in process.instance.ports.iter().filter(|port| !port.host_ip_unknown) {
+        // Docker chooses a free port for 0 or a range.
+        let Some(fixed) = port.published.filter(|range| range.start == range.end && range.start != 0) else {
+            continue;
+        };
+        // A port on all addresses is also taken on 127.0.0.1.
+        let own_address = port.host_ip.as_deref().filter(|ip| !address::is_wildcard(ip));
+        let address = own_address.unwrap_or("127.0.0.1");
+        claims.push(Claim::Port { address, number: fixed.start, protocol: &port.protocol });
+    }
+    claims
+}

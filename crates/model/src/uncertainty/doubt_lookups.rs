@@ -1,0 +1,92 @@
+//! Looks up the doubts about one node, client, process, deployment or path.
+
+use super::doubts::{About, Aspect, Doubt, Target};
+use crate::clients::client::Client;
+use crate::clients::neighbour::Neighbour;
+use crate::kafka::node::Node;
+use crate::model::Model;
+use crate::table::{DeploymentRef, ProcessRef};
+use kraftlint_knowledge::script;
+use kraftlint_reading::source::path;
+
+/// What belongs to a deployment.
+pub trait Deployed: Copy {
+    /// That deployment, and the name of its own workload there.
+    fn place(self, model: &Model) -> Option<(DeploymentRef, Option<&str>)>;
+}
+
+impl Deployed for DeploymentRef {
+    fn place(self, _: &Model) -> Option<(DeploymentRef, Option<&str>)> {
+        Some((self, None))
+    }
+}
+
+impl Deployed for ProcessRef {
+    fn place(self, model: &Model) -> Option<(DeploymentRef, Option<&str>)> {
+        Some((self.deployment, Some(model.process(self)?.workload().name.as_str())))
+    }
+}
+
+/// A file or folder outside containers.
+impl Deployed for &str {
+    fn place(self, model: &Model) -> Option<(DeploymentRef, Option<&str>)> {
+        path::upwards(self).chain([""]).find_map(|setup| model.hosts.deployments.get(setup))?.place(model)
+    }
+}
+
+macro_rules! in_container_or_folder {
+    ($($program:ty),*) => {$(
+        impl Deployed for &$program {
+            fn place(self, model: &Model) -> Option<(DeploymentRef, Option<&str>)> {
+                self.process.map_or_else(|| self.folder.as_str().place(model), |at| at.place(model))
+            }
+        }
+    )*};
+}
+
+in_container_or_folder!(Node, Client, Neighbour);
+
+impl Model {
+    /// The doubts for which the files have evidence, about one aspect of a node, client, neighbour, process, deployment or path.
+    pub fn doubts_about<D: Deployed>(
+        &self,
+        of: D,
+        aspect: Aspect,
+    ) -> impl Iterator<Item = &Doubt> + use<'_, D> {
+        self.doubts_of(of).filter(move |doubt| doubt.evidence().is_some_and(|(about, _)| about == aspect))
+    }
+
+    /// Whether there is a doubt about this path, or about a folder above it. The working directory of a command is unknown, so only the
+    /// last component of the path in the doubt is compared.
+    pub fn is_path_in_doubt(&self, of: impl Deployed, about: Aspect, file: &str) -> bool {
+        let reaches =
+            |subject: &str| file.split('/').any(|part| script::fits(path::file_name(subject), part));
+        self.doubts_of(of)
+            .any(|doubt| doubt.about == About::Aspect(about) && doubt.subject.as_deref().is_none_or(reaches))
+    }
+
+    /// Whether this aspect of `of` may differ from the files. `subject` limits the question to one key, name, port or path; with
+    /// `None`, any doubt about the aspect applies.
+    pub fn is_in_doubt<'s>(
+        &self,
+        of: impl Deployed,
+        about: Aspect,
+        subject: impl Into<Option<&'s str>>,
+    ) -> bool {
+        let subject = subject.into();
+        self.doubts_of(of)
+            .any(|doubt| doubt.about == About::Aspect(about) && may_be(doubt.subject.as_deref(), subject))
+    }
+
+    /// The doubts about a deployment that may concern `of`, which belongs to it.
+    pub fn doubts_of<D: Deployed>(&self, of: D) -> impl Iterator<Item = &Doubt> + use<'_, D> {
+        of.place(self).into_iter().flat_map(|(at, workload)| {
+            let all = self.doubts.about(Target::Deployment(at));
+            all.filter(move |doubt| may_be(doubt.workload.as_deref(), workload))
+        })
+    }
+}
+
+fn may_be(one: Option<&str>, other: Option<&str>) -> bool {
+    one.zip(other).is_none_or(|(one, other)| one == other)
+}

@@ -1,0 +1,317 @@
+//! *Doubts*: the reasons why what runs may differ from the files. All doubts of a run are recorded here. A doubt can drop or lower a
+//! finding, or make the result of one of the six checks "not known".
+
+use std::sync::OnceLock;
+
+use crate::kafka::node::Node;
+use crate::table::{ClusterRef, DeploymentRef, NodeRef};
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::source::{FileId, Span};
+
+/// The keys on which the founding checks rely.
+pub const KEYS: [&str; 11] = [
+    "broker.id",
+    "cluster.id",
+    "controller.listener.names",
+    "controller.quorum.bootstrap.servers",
+    "controller.quorum.voters",
+    "inter.broker.listener.name",
+    "listeners",
+    "message.max.bytes",
+    "node.id",
+    "process.roles",
+    "security.inter.broker.protocol",
+];
+
+/// One reason.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Doubt {
+    /// What is in doubt.
+    pub about: About,
+    /// Which key, name, port or path; `None` if it may be any. It is shown, so it is never the value of a setting.
+    pub subject: Option<String>,
+    /// The name of the workload that it concerns, or of the file of a node; `None` if it may be any.
+    pub workload: Option<String>,
+    /// What raises it, and thus how sure it is.
+    pub cause: Cause,
+    /// The evidence. An assumption has none.
+    pub place: Option<Span>,
+    /// The project that it is limited to. Stages share their lines, but not their commands.
+    pub project: Option<DeploymentRef>,
+}
+
+/// What raises a doubt.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Cause {
+    /// A command whose meaning is known, such as `kubectl scale`.
+    Command,
+    /// An overlay that was not applied.
+    Overlay,
+    /// Source code or a template that was not followed.
+    Code,
+    /// A command or a task that changes a node, with an unknown result.
+    Edit,
+    /// A file for a tool that has no reader, such as Terraform.
+    OtherTool,
+    /// Another value for a variable that the files use.
+    Variable,
+    /// A file that is reported as not read.
+    Unread,
+    /// A workload or a file with one copy on each machine.
+    EachMachine,
+    /// A value that each pod or container works out for itself.
+    Computed,
+    /// A resource whose cluster has nodes at other sites.
+    OtherSites,
+    /// A firewall of a machine or of a cloud.
+    Firewall,
+    /// A policy of a network plugin or a service mesh.
+    Policy,
+    /// Loading has chosen one reading. The text says which, and how to settle it: `kraftlint assumes that …`.
+    Assumption(String),
+}
+
+/// What may not be true.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum About {
+    /// The files show this aspect.
+    Aspect(Aspect),
+    /// The node is in one cluster with the other nodes.
+    OneCluster,
+    /// The parts of a cluster belong together. See [`super::guessed_joins`].
+    JoinedByVoter,
+    /// The client or topic is for the cluster that it is compared with. A subject is the host that a script has as its default.
+    Together,
+    /// Its target is deployed with these files, in the order in which they were read.
+    Merged(Vec<FileId>),
+    /// Its target takes effect as it is written: the command runs, or the value is final.
+    AsWritten,
+    /// Someone uses this value, although each known command replaces it.
+    Replaced,
+    /// A value in an example of an env file is meant as it is, and does not only show what to write.
+    Example,
+    /// The node gets the files that it was read with. They are certainly for some node.
+    Placed,
+    /// A few lines beside containers are all that a node has. It is no doubt about how two such notes differ.
+    Note,
+    /// A node runs with this property file. See [`crate::files::possibly_unused`].
+    InUse,
+    /// The program has no other settings.
+    AllSettings(Program),
+    /// All of the file of the node is given, which is likely.
+    WholeFile(NodeRef),
+    /// The cluster has no other brokers.
+    AllNodes {
+        /// All nodes are combined, or all are pods. Such a cluster rarely has more brokers.
+        is_likely: bool,
+    },
+    /// The node's image is built from the Dockerfile that copies its property file.
+    BuiltByHand,
+}
+
+/// What may differ, and what the subject of such a doubt is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Aspect {
+    /// How many instances run.
+    Count,
+    /// Which host names exist. The subject is a name.
+    Names,
+    /// Which ports lead somewhere. The subject is a port.
+    Ports,
+    /// Who may use a file. The subject is a path.
+    Owners,
+    /// Which files may be executed. The subject is a path.
+    Modes,
+    /// Which settings a program gets. The subject is a key.
+    Settings,
+    /// Which files exist, and what is in them. The subject is a path.
+    Files,
+    /// Which topics exist. The subject is a topic.
+    Topics,
+    /// Which users exist, and what they may do. The subject is a user.
+    Rights,
+}
+
+impl Aspect {
+    /// The name used in output.
+    pub fn name(self) -> &'static str {
+        match self {
+            Aspect::Count => "count",
+            Aspect::Names => "names",
+            Aspect::Ports => "ports",
+            Aspect::Owners => "owners",
+            Aspect::Modes => "modes",
+            Aspect::Settings => "settings",
+            Aspect::Files => "files",
+            Aspect::Topics => "topics",
+            Aspect::Rights => "rights",
+        }
+    }
+}
+
+/// Something with settings. Clients and neighbours are indexes into the model.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Program {
+    /// A broker or controller.
+    Node(NodeRef),
+    /// A client.
+    Client(usize),
+    /// A known program beside the brokers.
+    Neighbour(usize),
+}
+
+/// Whom or what a doubt concerns.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Target {
+    /// A whole cluster.
+    Cluster(ClusterRef),
+    /// All that a deployment runs.
+    Deployment(DeploymentRef),
+    /// One node.
+    Node(NodeRef),
+    /// A whole file.
+    File(FileId),
+    /// A value or a command.
+    Text(Span),
+}
+
+/// All doubts of a run, by their targets.
+#[derive(Debug, Default)]
+pub struct Doubts {
+    /// The doubts of a group have the same targets.
+    groups: Vec<Vec<Doubt>>,
+    by_target: HashMap<Target, Vec<usize>>,
+    may_replace_text: bool,
+    /// Empty until someone asks.
+    texts: OnceLock<Vec<SortedText>>,
+}
+
+#[derive(Debug)]
+struct SortedText {
+    span: Span,
+    /// The largest end of this text and of those before it in its file.
+    reach: u32,
+}
+
+impl Cause {
+    /// A doubt about any subject of this aspect.
+    pub fn may_change(self, aspect: Aspect, place: Span) -> Doubt {
+        Doubt {
+            about: About::Aspect(aspect),
+            subject: None,
+            workload: None,
+            cause: self,
+            place: Some(place),
+            project: None,
+        }
+    }
+
+    /// A doubt about one setting.
+    pub fn may_set(self, key: &str, place: Span) -> Doubt {
+        self.may_change(Aspect::Settings, place).subject(Some(key))
+    }
+
+    /// Is a change so likely that rules drop the findings which it would make false? Such doubts are about deployments.
+    pub fn is_likely(&self) -> bool {
+        matches!(self, Cause::Command | Cause::Overlay | Cause::Code)
+    }
+}
+
+impl Doubt {
+    /// One about what loading has assumed.
+    pub fn assumed(about: About, text: impl Into<String>) -> Doubt {
+        Doubt {
+            about,
+            subject: None,
+            workload: None,
+            cause: Cause::Assumption(text.into()),
+            place: None,
+            project: None,
+        }
+    }
+
+    /// The aspect that may differ and the place that shows it. `None` for a doubt about something else, or without a place.
+    pub fn evidence(&self) -> Option<(Aspect, Span)> {
+        let About::Aspect(aspect) = self.about else { return None };
+        Some((aspect, self.place?))
+    }
+
+    /// Whether another text may take the place of its target.
+    pub fn may_replace_text(&self) -> bool {
+        matches!(self.about, About::AsWritten | About::Replaced)
+    }
+
+    /// Whether it may concern this node.
+    pub fn is_for(&self, node: &Node) -> bool {
+        self.project.is_none_or(|project| node.process.is_none_or(|at| at.deployment == project))
+    }
+
+    /// Limits it to one subject, if that is known.
+    pub fn subject(self, subject: Option<&str>) -> Doubt {
+        Doubt { subject: subject.map(str::to_owned), ..self }
+    }
+
+    /// Limits it to one workload, if that is known.
+    pub fn workload(self, name: Option<&str>) -> Doubt {
+        Doubt { workload: name.map(str::to_owned), ..self }
+    }
+}
+
+impl Doubts {
+    /// Records a doubt about these targets.
+    pub fn add(&mut self, doubt: Doubt, targets: impl IntoIterator<Item = Target>) {
+        self.add_all(vec![doubt], targets);
+    }
+
+    /// The same for several.
+    pub fn add_all(&mut self, doubts: Vec<Doubt>, targets: impl IntoIterator<Item = Target>) {
+        let may_replace_text = doubts.iter().any(Doubt::may_replace_text);
+        for target in targets {
+            self.by_target.entry(target).or_default().push(self.groups.len());
+            self.may_replace_text |= may_replace_text;
+        }
+        self.groups.push(doubts);
+        self.texts.take();
+    }
+
+    /// Those about exactly this target.
+    pub fn about(&self, target: Target) -> impl Iterator<Item = &Doubt> {
+        self.by_target.get(&target).into_iter().flatten().filter_map(|at| self.groups.get(*at)).flatten()
+    }
+
+    /// Is any of them that a text is used as it is written?
+    pub fn may_replace_text(&self) -> bool {
+        self.may_replace_text
+    }
+
+    /// Those about the file of a place, or about a text around it.
+    pub fn at(&self, place: Span) -> impl Iterator<Item = &Doubt> {
+        let texts = self.texts.get_or_init(|| self.sorted_texts());
+        let end =
+            texts.partition_point(|text| (text.span.file, text.span.start) <= (place.file, place.start));
+        let before = texts.iter().take(end).rev();
+        let near = before.take_while(move |text| text.span.file == place.file && text.reach >= place.end);
+        let around = near.filter(move |text| text.span.contains(place)).map(|text| Target::Text(text.span));
+        around.chain([Target::File(place.file)]).flat_map(|target| self.about(target))
+    }
+
+    fn sorted_texts(&self) -> Vec<SortedText> {
+        let mut texts = Vec::new();
+        for target in self.by_target.keys() {
+            if let Target::Text(span) = *target {
+                texts.push(SortedText { span, reach: span.end });
+            }
+        }
+        texts.order_by_key(|text| text.span);
+
+        let mut last: Option<(FileId, u32)> = None;
+        for text in &mut texts {
+            if let Some((_, reach)) = last.filter(|(file, _)| *file == text.span.file) {
+                text.reach = text.reach.max(reach);
+            }
+            last = Some((text.span.file, text.reach));
+        }
+        texts
+    }
+}
