@@ -10,60 +10,25 @@ mod options;
 
 mod shared;
 
-mod partial_input;
-
-mod discover;
-
 mod select;
 
 mod platform;
 
-mod container;
+mod nodes;
 
-mod host;
-
-mod saved_nodes;
-
-mod setup_scripts;
-
-mod example_variables;
-mod hole_sources;
-mod project_names;
-mod release;
-mod start_environments;
-mod unknown_variables;
-mod working_directories;
-
-mod application;
-
-mod referenced_paths;
-
-mod unread;
+mod compose_starts;
 
 mod group;
 
-mod overlooked_nodes;
+mod uncertainty;
 
-mod commands;
+mod clients;
 
-mod doubts;
-
-mod test_data;
-
-mod size_limits;
-
-mod source_files;
-
-mod deploy_effects;
-mod deploys;
-
-mod node_inputs;
-
-mod saved_state;
+mod diff;
 
 mod phases;
 
-pub use discover::reports::is_report;
 pub use options::{Local, Options};
 pub use phases::load;
-pub use test_data::is_in_data_folder;
+pub use select::discover::reports::is_report;
+pub use uncertainty::test_data::is_in_data_folder;

@@ -1,15 +1,20 @@
 //! Runs the phases of loading, and explains their order.
 
+use crate::clients::{application, size_limits, source_files};
+use crate::compose_starts::{
+    example_variables, project_names, start_environments, unknown_variables, working_directories,
+};
+use crate::diff::{deploy_effects, deploy_routines, hole_sources, node_inputs, saved_state};
+use crate::group;
+use crate::nodes::saved_nodes::Homes;
+use crate::nodes::{container, host, release, setup_scripts};
 use crate::options::Options;
 use crate::platform::{self, Platforms, kubernetes};
-use crate::saved_nodes::Homes;
+use crate::select::{discover, server_files};
 use crate::shared::names::Names;
 use crate::shared::prelude::*;
-use crate::{
-    application, commands, container, deploy_effects, deploys, discover, doubts, example_variables, group,
-    hole_sources, host, node_inputs, overlooked_nodes, partial_input, project_names, referenced_paths,
-    release, saved_state, select, setup_scripts, size_limits, source_files, start_environments, test_data,
-    unknown_variables, unread, working_directories,
+use crate::uncertainty::{
+    commands, doubts, overlooked_nodes, partial_input, referenced_paths, test_data, unread,
 };
 use kraftlint_model::snapshots::nodes::View;
 use kraftlint_model::{Loaded, Places};
@@ -73,7 +78,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     let mut found = discover::files(&mut reader, files, &normalised);
     let mut saved_nodes = Homes::take(&mut reader, &mut found, view);
     // Samples and backups are removed first, so that no later phase treats them as evidence.
-    let mut selected = select::files(&mut reader, &mut found);
+    let mut selected = server_files::files(&mut reader, &mut found);
     let Platforms { mut model, manifests, mut other_files, templates, unused_inventories } =
         platform::read(&mut reader, &found.files);
     // A property file or a script that was rendered is not also run as it is.
@@ -144,7 +149,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
         hole_sources::add(&reader.sources, &mut model);
         let on_hosts = project_names::add(&reader, &mut model, &clusters, &found.files);
         deploy_effects::collect(&reader, &mut model, &manifests.objects);
-        deploys::add(&mut reader, &mut model, &found.files, &on_hosts);
+        deploy_routines::add(&mut reader, &mut model, &found.files, &on_hosts);
         working_directories::add(&reader, &mut model);
     }
     // The commands that start a project on a host are only known once it has its name.

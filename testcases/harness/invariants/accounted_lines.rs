@@ -1,6 +1,6 @@
 //! Each line with roles or voters is part of a node, or a note names its file.
 //!
-//! The lines are found by a search of their own, so that a gap in `load/src/overlooked_nodes/` shows.
+//! The lines are found by a search of their own, so that a gap in `load/src/uncertainty/overlooked_nodes/` shows.
 
 use std::ops::Range;
 use std::sync::LazyLock;

@@ -4,7 +4,7 @@
 
 use std::borrow::Cow;
 
-use crate::select::Selected;
+use crate::select::server_files::Selected;
 use crate::shared::likeness;
 use crate::shared::prelude::*;
 use kraftlint_model::kafka::quorum;

@@ -21,7 +21,7 @@ use super::scopes::{Scope, Scopes};
 use super::view::{self, Entry, QuorumView, Token};
 use super::{beside_containers, copied_list, founding_formats, side_by_side, strays};
 use crate::options::Options;
-use crate::select::Selected;
+use crate::select::server_files::Selected;
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::list;

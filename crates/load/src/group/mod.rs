@@ -17,7 +17,7 @@ mod side_by_side;
 mod strays;
 mod view;
 
-use crate::select::Selected;
+use crate::select::server_files::Selected;
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
 use kraftlint_model::uncertainty::doubts::{About, Doubt, Target};

@@ -1,4 +1,4 @@
-//! Lookups for property files that may be unused: they fit a cluster, but nothing shows that a node runs with them. `load/src/select/`
+//! Lookups for property files that may be unused: they fit a cluster, but nothing shows that a node runs with them. `load/src/select/server_files/`
 //! decides which files these are.
 
 use crate::uncertainty::doubts::{About, Doubts, Target};

@@ -1,4 +1,4 @@
-//! A piece of evidence for the Kafka release of a node, and the kinds of evidence. `load/src/release/` finds and ranks them.
+//! A piece of evidence for the Kafka release of a node, and the kinds of evidence. `load/src/nodes/release/` finds and ranks them.
 
 use kraftlint_knowledge::kafka::version::Named;
 use kraftlint_reading::source::Span;

@@ -1,0 +1,75 @@
+//! That a value is final, although something that was not followed may replace it.
+
+use std::cell::LazyCell;
+
+use super::settings::no_others;
+use super::start_variables::{set_by_missing_env_files, set_by_start_scripts};
+use crate::shared::prelude::*;
+use crate::uncertainty::doubts::notes::{Notes, Whom};
+use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Program, Target};
+use kraftlint_model::{Form, cluster_of};
+
+/// What scripts and templates change a file with.
+const EDITORS: [&str; 5] = ["sed ", "perl ", "awk ", "crudini ", "tee -a"];
+
+pub(super) fn find(notes: &mut Notes<'_>) {
+    replaced_by_overlays(notes.model, &mut notes.doubts);
+    set_by_start_scripts(notes.search, &mut notes.doubts);
+    set_by_missing_env_files(notes.search, &mut notes.doubts);
+    edited_by_unread_files(notes);
+}
+
+/// Such a value stays known, because the base may also be applied on its own, and a change to it may then lose data.
+fn replaced_by_overlays(model: &Model, doubts: &mut Doubts) {
+    let text = "kraftlint assumes that you apply the file as it is, but Kustomize replaces a value here. Add \
+        --render to check the result.";
+    doubts
+        .add(Doubt::assumed(About::AsWritten, text), model.replaced_values.iter().copied().map(Target::Text));
+}
+
+/// A template of Terraform, for example, completes the file of an image on each machine.
+fn edited_by_unread_files(notes: &mut Notes<'_>) {
+    let Notes { reader, model, search, clusters, .. } = *notes;
+    let unread = model.unread.iter().filter(|one| matches!(one.form, Form::Template | Form::Settings));
+    let cluster_of = LazyCell::new(|| cluster_of(clusters, model));
+
+    for file in unread.map(|one| one.span.file) {
+        let (name, code) = (reader.sources.name(file), reader.code(file));
+        let says = |word: &str| {
+            let mut starts = code.as_str().match_indices(word).map(|(at, _)| at);
+            starts.any(|at| search.is_in_effect(Span::new(file, at..at + word.len())))
+        };
+        let appends = says(">>") && code.as_str().split(">>").skip(1).any(may_name_settings);
+        if !appends && !EDITORS.into_iter().any(says) {
+            continue;
+        }
+
+        let is_named = |node: &&Node| {
+            node.process.is_none() && says(path::file_name(reader.sources.name(node.anchor.file)))
+        };
+        for node in notes.near(&Whom::All, Span::new(file, 0..0)).into_iter().filter(is_named) {
+            if !notes.budget.spend(code.as_str().len()) {
+                return;
+            }
+            let doubts = &mut notes.doubts;
+            let why = format!("{} changes its file and was not read", path::file_name(name));
+            let changed = node.settings.iter().filter(|setting| says(setting.key()));
+            let text = format!("kraftlint assumes that {node} keeps this value, but {why}.");
+            let values = changed.map(|setting| Target::Text(setting.value.place()));
+            doubts.add(Doubt::assumed(About::AsWritten, text), values);
+            doubts.add(no_others(Program::Node(node.at), &node.name, &why), [Target::Node(node.at)]);
+
+            if ["node.id", "broker.id", "controller.quorum."].into_iter().any(says) {
+                let text = format!("kraftlint assumes that {node} runs on one machine only, but {why}.");
+                let cluster = cluster_of.get(node.at).copied().flatten().map(Target::Cluster);
+                doubts.add(Doubt::assumed(About::AllNodes { is_likely: false }, text), cluster);
+            }
+        }
+    }
+}
+
+/// May the first word be the file of a node? A script that only reports appends to its log.
+fn may_name_settings(text: &str) -> bool {
+    let file = text.split_whitespace().next().unwrap_or_default().trim_matches(['"', '\'', ';']);
+    !matches!(by_name::extension(file), "csv" | "log" | "md" | "out" | "tsv" | "txt")
+}
