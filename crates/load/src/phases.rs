@@ -11,7 +11,7 @@ use crate::nodes::{container, host, release, setup_scripts};
 use crate::options::Options;
 use crate::platform::{self, Platforms, kubernetes};
 use crate::select::{discover, server_files};
-use crate::shared::names::Names;
+use crate::shared::files::node_names::Names;
 use crate::shared::prelude::*;
 use crate::uncertainty::{
     commands, doubts, overlooked_nodes, partial_input, referenced_paths, test_data, unread,
@@ -175,7 +175,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
         overlooked_nodes::find_overlooked(&mut reader, &model, &manifests, &containers);
     if model.nodes.iter().any(|node| node.unknown_image.is_some()) || !model.selection.overlooked.is_empty() {
         model.selection.unbuilt_dockerfile =
-            crate::shared::dockerfiles::only_unbuilt_for_kafka(&reader, &model);
+            crate::shared::image::dockerfiles::only_unbuilt_for_kafka(&reader, &model);
     }
     overlooked_nodes::note_windows_scripts(&reader.sources, &model, &mut notes);
     unread::comments::add(&mut reader, &model);

@@ -2,7 +2,7 @@
 //!
 //! `--strict` and comparisons report on the model without the values of examples. Their summary names the file to copy.
 
-use crate::shared::examples::{as_dotenv_example, example_of, lacks_env_file, variable_at_start};
+use crate::shared::files::examples::{as_dotenv_example, example_of, lacks_env_file, variable_at_start};
 use crate::shared::prelude::*;
 use kraftlint_reading::dotenv;
 use kraftlint_reading::text::HOLE;

@@ -2,7 +2,7 @@
 //! then be compared without its value.
 
 use crate::shared::prelude::*;
-use crate::shared::references::is_in_name;
+use crate::shared::search::variable_references::is_in_name;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_model::Platform;
 use kraftlint_model::compose::unknown_variable::UnknownVariable;

@@ -5,8 +5,8 @@
 use std::borrow::Cow;
 
 use crate::select::server_files::Selected;
-use crate::shared::likeness;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node;
 use kraftlint_model::kafka::quorum;
 use kraftlint_model::{Cluster, Resolved};
 
@@ -109,7 +109,7 @@ fn home_of_brokers(
     // Otherwise the files describe its brokers a second time.
     let mut containers = members(model, clusters.get(home)?).filter(|node| node.is_broker());
     let is_repeated =
-        |container: &Node| members(model, brokers).any(|file| !likeness::have_own_hosts(file, container));
+        |container: &Node| members(model, brokers).any(|file| !same_node::have_own_hosts(file, container));
     (!containers.any(is_repeated)).then_some(home)
 }
 

@@ -1,8 +1,8 @@
 //! The format commands with `--initial-controllers` in scripts. They only get their nodes once the clusters are known, but their
 //! lists help to find those.
 
-use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
+use crate::shared::shell::command_kinds::ScriptFile;
 use kraftlint_knowledge::script::Format;
 
 pub(super) type ByNode<'s> = HashMap<NodeRef, Vec<&'s Format>>;

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 
 use super::side_by_side;
 use super::view::{Entry, Id, QuorumView, Token, Words};
-use crate::shared::likeness;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node;
 use kraftlint_model::Table;
 
 /// The nodes with their views of the quorum.
@@ -185,11 +185,11 @@ impl Copies {
         let (Some(a), Some(b)) = (all.nodes.get(a), all.nodes.get(b)) else { return false };
 
         let is_for_voter = match (self.controllers.cmp(&voters), self.ids.len() > 1) {
-            (Ordering::Equal, true) => likeness::have_same_keys(a, b),
+            (Ordering::Equal, true) => same_node::have_same_keys(a, b),
             (Ordering::Equal, false) | (Ordering::Less, true) => side_by_side::are_copies(a, b, all.sources),
             (Ordering::Less, false) => {
                 a.quorum_spans_hosts()
-                    && likeness::have_same_tuning(a, b)
+                    && same_node::have_same_tuning(a, b)
                     && side_by_side::are_numbered(a, b, all.sources)
             }
             (Ordering::Greater, _) => false,

@@ -18,8 +18,8 @@ mod strays;
 mod view;
 
 use crate::select::server_files::Selected;
-use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
+use crate::shared::shell::command_kinds::ScriptFile;
 use kraftlint_model::uncertainty::doubts::{About, Doubt, Target};
 use kraftlint_model::{Cluster, Clusters};
 

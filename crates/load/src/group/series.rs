@@ -3,8 +3,8 @@
 //! Each such *series* is a scope of its own. Otherwise, one voter list from the wrong series would join the two.
 
 use super::members::Nodes;
-use crate::shared::likeness;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node;
 
 /// Nodes whose names only differ in numbers, with one controller for each voter.
 pub(super) struct Series<'m> {
@@ -47,5 +47,5 @@ fn fill_one_quorum(all: Nodes<'_>, nodes: &[&Node]) -> bool {
 
 fn have_several_lists(series: &[Series<'_>]) -> bool {
     let nodes = series.iter().flat_map(|one| &one.nodes);
-    distinct(nodes.filter_map(|node| likeness::coordinator(node))).len() > 1
+    distinct(nodes.filter_map(|node| same_node::coordinator(node))).len() > 1
 }

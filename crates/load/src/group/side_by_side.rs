@@ -4,8 +4,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::shared::likeness;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node;
 use kraftlint_model::{Cluster, Naming};
 
 /// Nodes with the same place are side by side.
@@ -49,7 +49,7 @@ fn places(node: &Node, sources: &Sources) -> Vec<Place> {
 /// Are their files side by side, and the same apart from some values?
 pub(super) fn are_copies(a: &Node, b: &Node, sources: &Sources) -> bool {
     let ours = places(a, sources);
-    likeness::have_same_keys(a, b) && places(b, sources).iter().any(|place| ours.contains(place))
+    same_node::have_same_keys(a, b) && places(b, sources).iter().any(|place| ours.contains(place))
 }
 
 /// Joins the nodes without a quorum to those beside them, and returns them.
@@ -95,7 +95,7 @@ fn nodes<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m No
 }
 
 fn is_loose(node: &Node) -> bool {
-    likeness::coordinator(node).is_none()
+    same_node::coordinator(node).is_none()
         && (node.id().is_some() || node.id_setting().is_none() && node.settings.get("cluster.id").is_some())
 }
 
@@ -152,8 +152,8 @@ fn fits(model: &Model, cluster: &Cluster, member: &Node, node: &Node) -> bool {
     let is_further_node = !is_whole_by_itself
         && node.is_complete()
         && node.is_broker()
-        && likeness::have_own_places(member, node);
-    likeness::have_like_keys(member, node) && (!cluster.complete || is_further_node)
+        && same_node::have_own_places(member, node);
+    same_node::have_like_keys(member, node) && (!cluster.complete || is_further_node)
 }
 
 fn has_same_project_and_cluster_id(a: &Node, b: &Node) -> bool {
@@ -169,7 +169,7 @@ fn are_two(a: &Node, b: &Node, is_near: bool, sources: &Sources) -> bool {
 
     // Each may get a quorum of its own from an env file that is not here.
     let may_have_quorum = a.process.is_some() && a.incomplete.is_some();
-    is_near && !may_have_quorum && (likeness::have_same_keys(a, b) || likeness::have_own_places(a, b))
+    is_near && !may_have_quorum && (same_node::have_same_keys(a, b) || same_node::have_own_places(a, b))
 }
 
 /// Several nodes in a file or folder are a cluster already, unless the folder is that of a machine.

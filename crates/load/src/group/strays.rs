@@ -7,8 +7,8 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::shared::likeness::{self, have_own_data, have_own_ports, have_same_tuning};
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node::{self, have_own_data, have_own_ports, have_same_tuning};
 use kraftlint_model::kafka::quorum::Address;
 use kraftlint_model::{Cluster, Naming, Stack};
 
@@ -58,7 +58,7 @@ fn move_to_like_quorum(clusters: &mut Vec<Cluster>, model: &Model, place: &dyn F
 fn move_to_same_voter(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources) -> Vec<Vec<NodeRef>> {
     let places = places(clusters, model, |node| {
         let is_file = node.process.is_none() && node.host.is_none();
-        let voters = if is_file { likeness::named_voters(node) } else { Vec::new() };
+        let voters = if is_file { same_node::named_voters(node) } else { Vec::new() };
         let variant = || by_name::variant(path::file_name(sources.name(node.anchor.file)));
         voters.into_iter().map(move |voter| (&node.folder, variant(), voter))
     });
@@ -127,9 +127,9 @@ fn belongs_to(model: &Model, stray: &Cluster, home: &Cluster, [node, peer]: [&No
     if !lacks_voter && node.id() == peer.id() && are_alternatives_of_one_node(node, peer) {
         return false;
     }
-    likeness::have_own_hosts(node, peer)
+    same_node::have_own_hosts(node, peer)
         || have_own_numbers(node, peer)
-        || lacks_voter && (node.id() != peer.id() || likeness::may_be_two_voters(node, peer))
+        || lacks_voter && (node.id() != peer.id() || same_node::may_be_two_voters(node, peer))
 }
 
 /// Whether two files with one id and a whole quorum each are two ways to run one node. That is so if they advertise the same host, or
@@ -143,9 +143,9 @@ fn are_alternatives_of_one_node(a: &Node, b: &Node) -> bool {
         return false;
     }
 
-    let hosts = HashSet::from_iter(likeness::advertised(a).map(|(host, _)| host));
-    let mut shared = likeness::advertised(b).filter(|(host, _)| hosts.contains(host));
-    if shared.any(|(host, _)| !address::is_loopback(&host)) && !likeness::have_own_ports(a, b) {
+    let hosts = HashSet::from_iter(same_node::advertised(a).map(|(host, _)| host));
+    let mut shared = same_node::advertised(b).filter(|(host, _)| hosts.contains(host));
+    if shared.any(|(host, _)| !address::is_loopback(&host)) && !same_node::have_own_ports(a, b) {
         return true;
     }
 
@@ -164,7 +164,7 @@ fn asks_for_replicas(node: &Node) -> bool {
 /// Whether a node's file is named after one of its hosts, as `oak.properties` is for `oak.example.com`.
 fn names_its_host(node: &Node) -> bool {
     let name = path::file_name(&node.name);
-    likeness::hosts(node).any(|host| {
+    same_node::hosts(node).any(|host| {
         let first_label = host.split('.').next().unwrap_or_default();
         name.contains(&*host)
             || name.split(['-', '_', '.']).any(|word| word == first_label)
@@ -184,7 +184,7 @@ fn have_own_numbers(a: &Node, b: &Node) -> bool {
     numbers.is_some_and(|(own, other)| own != other)
         && by_name::differ_in_number(ours, theirs)
         && by_name::variant(ours).is_empty()
-        && !likeness::have_same_host(a, b)
+        && !same_node::have_same_host(a, b)
 }
 
 /// What `stream1/server` and `stream2/server` have in common, if their folders are named after their hosts.

@@ -9,8 +9,8 @@ use std::borrow::Cow;
 use super::founding_formats::ByNode;
 use super::migrations::{self, migrates};
 use super::misspelt;
-use crate::shared::likeness;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node;
 use kraftlint_knowledge::kafka::listener::Listener;
 use kraftlint_knowledge::kafka::voter;
 use kraftlint_model::network::links::initial;
@@ -160,7 +160,7 @@ struct Viewer<'m> {
 
 impl<'m> Viewer<'m> {
     fn view(&mut self, node: &'m Node) -> QuorumView {
-        let hosts = likeness::hosts(node).map(|h| self.numbers.of(Common::Host(h))).collect();
+        let hosts = same_node::hosts(node).map(|h| self.numbers.of(Common::Host(h))).collect();
         let mut view = QuorumView { hosts, ..QuorumView::default() };
         let in_quorum = may_join_quorum(node);
         if let Some(setting) = node.settings.get("zookeeper.connect")

@@ -1,7 +1,7 @@
 //! The images that a node's own image is built from, as far as their Dockerfiles are here.
 
 use super::builds::{Builds, ByFolder, own_images};
-use crate::shared::dockerfiles;
+use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::dockerfile;
 use kraftlint_reading::compose::Build;

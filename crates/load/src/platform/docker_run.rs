@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use super::builds::{Builds, ByFolder, own_images};
 use super::docker;
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
-use crate::shared::resolved::stays_in_folder;
-use crate::shared::routines::Routine;
-use crate::shared::{cloud_init, pipelines};
+use crate::shared::shell::resolved::stays_in_folder;
+use crate::shared::shell::routines::Routine;
+use crate::shared::shell::{cloud_init, pipelines};
 use kraftlint_knowledge::neighbour::variables::{is_servers_option, names_servers};
 use kraftlint_knowledge::script::{DockerRun, Shell};
 use kraftlint_knowledge::{image, neighbour};

@@ -3,8 +3,8 @@
 
 use super::job::{network, variable};
 use crate::shared::prelude::*;
-use crate::shared::references::{with_variables, without_references};
-use crate::shared::yaml_fields::{at, items, words};
+use crate::shared::search::variable_references::{with_variables, without_references};
+use crate::shared::yaml::yaml_fields::{at, items, words};
 use kraftlint_knowledge::image::variable::is_for_image;
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_reading::compose::Service;

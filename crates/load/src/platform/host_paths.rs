@@ -1,8 +1,8 @@
 //! Settings that containers mount by their path on the host, such as `~/shop/kafka/config` or `${REPO}/kafka/config`.
 //! The end of that path may be among the files.
 
-use crate::shared::owner;
 use crate::shared::prelude::*;
+use crate::shared::properties::owner;
 use kraftlint_reading::text::HOLE;
 
 /// Nearly every setup has these, so such an end says nothing.

@@ -2,7 +2,7 @@
 //! only the image is known.
 
 use super::docker;
-use crate::shared::dockerfiles;
+use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
 use kraftlint_reading::compose::{Build, Project, Service};

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use super::copies;
-use crate::shared::delivery::Delivery;
+use crate::shared::files::ansible_delivery::Delivery;
+use crate::shared::files::rendered::Rendered;
 use crate::shared::prelude::*;
-use crate::shared::rendered::Rendered;
 use kraftlint_knowledge::kafka::jaas;
 use kraftlint_model::Document;
 use kraftlint_model::compose::stage::Selection;

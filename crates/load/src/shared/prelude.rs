@@ -1,6 +1,6 @@
 //! What nearly every reader needs.
 
-pub(crate) use super::reader::Reader;
+pub(crate) use super::files::reader::Reader;
 pub(crate) use kraftlint_knowledge::kafka::address;
 pub(crate) use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 pub(crate) use kraftlint_knowledge::kafka::version::VersionSet;

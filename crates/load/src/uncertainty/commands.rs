@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use crate::shared::known_starts;
+use crate::shared::compose::known_starts;
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
 use kraftlint_model::scripts::commands::Origin;

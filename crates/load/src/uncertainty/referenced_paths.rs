@@ -1,6 +1,6 @@
 //! Looks at the paths that deployments mount or include: which files exist, and whether a missing file seems to be missing on purpose.
 
-use crate::shared::examples::example_of;
+use crate::shared::files::examples::example_of;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::Family;
 use kraftlint_knowledge::image::scripts::start_scripts;

@@ -1,7 +1,7 @@
 //! Whether an address leads to a broker, as a container sees it, or in which way it just misses one.
 
-use crate::shared::addresses::host_and_port;
 use crate::shared::prelude::*;
+use crate::shared::search::addresses::host_and_port;
 use kraftlint_model::{Resolved, Through};
 
 /// Does a broker's listener answer there, as seen from the service?

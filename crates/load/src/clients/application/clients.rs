@@ -1,8 +1,8 @@
 //! Makes the clients that the steps find, and adds them to those that are known.
 
 use crate::shared::prelude::*;
-use crate::shared::program::Inside;
-use crate::shared::standalone;
+use crate::shared::programs::program::Inside;
+use crate::shared::properties::standalone;
 
 /// The client that a file with the brokers' addresses stands for. Its library is unknown.
 pub(super) fn of_file(reader: &Reader<'_>, file: FileId, bootstrap: Vec<(Text, Text)>) -> Client {

@@ -49,7 +49,7 @@ pub(super) struct CodeSettings {
 pub(super) fn may_be_in(code: &str) -> bool {
     const PARTS: [&str; 8] = ["tls", "protocol", "sasl", "ssl", "session", "size", "compression", "kafkajs"];
     let lower = code.to_ascii_lowercase();
-    crate::shared::code_search::speaks_of_kafka(&lower) && contains_any(&lower, &PARTS)
+    crate::shared::search::source_code::speaks_of_kafka(&lower) && contains_any(&lower, &PARTS)
 }
 
 /// The settings in `text`, which has no comments.

@@ -4,10 +4,10 @@
 use std::cell::LazyCell;
 
 use super::clients;
-use crate::shared::framework;
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
-use crate::shared::search::Search;
+use crate::shared::programs::framework;
+use crate::shared::search::name_uses::Search;
 use kraftlint_knowledge::kafka::provider;
 use kraftlint_knowledge::neighbour::{KSQLDB, connect};
 use kraftlint_knowledge::script::{Edit, Envelope};

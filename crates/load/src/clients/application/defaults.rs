@@ -1,8 +1,8 @@
 //! `${KAFKA_BROKERS:localhost:9092}` in the file of a framework: the default counts if no other file speaks of the variable.
 
+use crate::shared::files::setup_folders::{Reach, Setups};
 use crate::shared::prelude::*;
-use crate::shared::search::Search;
-use crate::shared::setups::{Reach, Setups};
+use crate::shared::search::name_uses::Search;
 
 /// Replaces such addresses of the applications outside of containers.
 pub(super) fn apply(reader: &Reader<'_>, model: &mut Model) {

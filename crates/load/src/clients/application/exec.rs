@@ -3,8 +3,8 @@
 use std::cell::LazyCell;
 
 use super::script_tools::expects_failure;
-use crate::shared::addresses::is_local;
 use crate::shared::prelude::*;
+use crate::shared::search::addresses::is_local;
 use kraftlint_model::{Runner, ScriptFile, Tool};
 
 pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<Tool> {

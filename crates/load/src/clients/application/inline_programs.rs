@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 
 use crate::shared::prelude::*;
-use crate::shared::program;
+use crate::shared::programs::program;
 use kraftlint_knowledge::neighbour::{Parser, of_keys};
 use kraftlint_reading::properties;
 

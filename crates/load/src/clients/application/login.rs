@@ -5,8 +5,8 @@ use super::code;
 use super::code_settings::{self, CodeSettings};
 use super::mounted_settings::{is_settings, producer_limit};
 use super::property_sources::ContainerLogins;
-use crate::shared::code_search;
 use crate::shared::prelude::*;
+use crate::shared::search::source_code;
 use kraftlint_knowledge::kafka::listener::PROTOCOLS;
 use kraftlint_model::ClientKind;
 use kraftlint_reading::comments;
@@ -327,7 +327,7 @@ impl Look<'_, '_> {
     }
 
     fn speaks_in(&mut self, name: &str) -> bool {
-        if code_search::with_sign(self.reader, name).is_none() {
+        if source_code::with_sign(self.reader, name).is_none() {
             return false;
         }
         let Ok(file) = self.reader.open(name) else { return true };
@@ -350,7 +350,7 @@ fn variable_speaks(variable: &Variable) -> bool {
 
 fn speaks_anywhere(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
-    code_search::OF_LOGINS.iter().any(|word| text.contains(word))
+    source_code::OF_LOGINS.iter().any(|word| text.contains(word))
 }
 
 fn speaks(text: &str) -> bool {

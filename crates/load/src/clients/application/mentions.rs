@@ -11,9 +11,9 @@ use super::broker_addresses::{
 use super::clients;
 use super::mounted_settings::{in_build, in_files};
 use super::proxies::passes_on;
-use crate::shared::addresses::{addresses, addresses_in_content, host_and_port, is_local};
-use crate::shared::dockerfiles;
+use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
+use crate::shared::search::addresses::{addresses, addresses_in_content, host_and_port, is_local};
 use kraftlint_knowledge::kafka::hosted;
 use kraftlint_knowledge::neighbour::Without;
 use kraftlint_knowledge::neighbour::variables::{bare, is_servers_option, names_servers};

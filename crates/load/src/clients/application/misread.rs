@@ -2,9 +2,9 @@
 
 use super::code;
 use super::mounted_settings::is_settings;
-use crate::shared::dockerfiles;
+use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
-use crate::shared::resolved::stays_in_folder;
+use crate::shared::shell::resolved::stays_in_folder;
 use kraftlint_knowledge::image::reference::Reference;
 use kraftlint_knowledge::neighbour::library;
 use kraftlint_model::{ForeignSetting, Misnamed};

@@ -2,9 +2,9 @@
 
 use std::cell::OnceCell;
 
-use crate::shared::addresses::{addresses, addresses_in_content};
-use crate::shared::dockerfiles;
+use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
+use crate::shared::search::addresses::{addresses, addresses_in_content};
 
 /// The addresses in the configuration files that it mounts, each with its line up to there. `listed`: all files with settings, in order.
 pub(super) fn in_files(

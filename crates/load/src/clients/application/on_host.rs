@@ -5,10 +5,10 @@
 
 use super::clients;
 use super::mentions::is_only_for_brokers;
-use crate::shared::addresses::is_local;
-use crate::shared::framework;
 use crate::shared::prelude::*;
-use crate::shared::program::Entry;
+use crate::shared::programs::framework;
+use crate::shared::programs::program::Entry;
+use crate::shared::search::addresses::is_local;
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_reading::source::Content;
 use kraftlint_reading::{dotenv, yaml};

@@ -4,9 +4,9 @@
 use std::cell::LazyCell;
 
 use super::clients;
-use crate::shared::addresses::is_local;
-use crate::shared::dockerfiles;
+use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
+use crate::shared::search::addresses::is_local;
 
 /// A client with these addresses for each such container.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {

@@ -2,10 +2,10 @@
 //! of Logstash.
 
 use super::clients;
-use crate::shared::framework;
 use crate::shared::prelude::*;
-use crate::shared::program::{self, title};
-use crate::shared::settings_files::{is_yaml, read};
+use crate::shared::programs::framework;
+use crate::shared::programs::program::{self, title};
+use crate::shared::programs::settings_files::{is_yaml, read};
 use kraftlint_knowledge::kafka::voter;
 use kraftlint_knowledge::neighbour as programs;
 

@@ -4,9 +4,9 @@
 use std::cell::LazyCell;
 
 use super::code;
-use crate::shared::code_search;
 use crate::shared::prelude::*;
-use crate::shared::program::is_for_login;
+use crate::shared::programs::program::is_for_login;
+use crate::shared::search::source_code;
 use kraftlint_knowledge::neighbour::Parser;
 use kraftlint_reading::comments;
 
@@ -24,7 +24,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<bool> {
         let Some((top, _)) = file.folder.split_once("src/main/resources") else { return false };
         let main = format!("{top}src/main");
         let mut texts = path::all_below(&sources, &main)
-            .filter_map(|name| code_search::with_sign(reader, name).and_then(|_| code::read(reader, name)));
+            .filter_map(|name| source_code::with_sign(reader, name).and_then(|_| code::read(reader, name)));
         texts.any(|text| contains_any(text.as_str(), &["security.protocol", "SECURITY_PROTOCOL_CONFIG"]))
     };
     let mut has_other_login = |file: &Neighbour| {

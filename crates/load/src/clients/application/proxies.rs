@@ -1,6 +1,6 @@
 //! Containers that only pass connections on or watch a port, and so are no clients.
 
-use crate::shared::dockerfiles;
+use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::reference::Reference;
 use kraftlint_knowledge::neighbour::proxy::PROXIES;

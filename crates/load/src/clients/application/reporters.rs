@@ -1,8 +1,8 @@
 //! Metrics reporters inside the brokers that write to Kafka as clients of their own. They get nothing of the broker's login.
 
 use crate::shared::prelude::*;
-use crate::shared::program::Inside;
-use crate::shared::standalone;
+use crate::shared::programs::program::Inside;
+use crate::shared::properties::standalone;
 
 /// The end of each reporter's class, and where its settings are (`CruiseControlMetricsReporterConfig`, `ConfluentMetricsReporterConfig`).
 const REPORTERS: [(&str, &str); 2] = [

@@ -4,7 +4,7 @@ use std::cell::LazyCell;
 
 use super::{clients, script_tools};
 use crate::shared::prelude::*;
-use crate::shared::program;
+use crate::shared::programs::program;
 use kraftlint_knowledge::{neighbour as programs, version_number};
 use kraftlint_model::ScriptFile;
 

@@ -4,12 +4,12 @@ use std::cell::LazyCell;
 use std::sync::Arc;
 
 use super::clients;
-use crate::shared::addresses::is_local;
+use crate::shared::files::setup_folders::Setups;
 use crate::shared::prelude::*;
-use crate::shared::resolved::stays_in_folder;
-use crate::shared::search::Search;
-use crate::shared::setups::Setups;
-use crate::shared::tool_settings;
+use crate::shared::programs::tool_settings;
+use crate::shared::search::addresses::is_local;
+use crate::shared::search::name_uses::Search;
+use crate::shared::shell::resolved::stays_in_folder;
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_knowledge::script::Call;
 use kraftlint_model::{Runner, Tool};

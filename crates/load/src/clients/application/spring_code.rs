@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::code;
+use crate::shared::files::setup_folders::Setups;
 use crate::shared::prelude::*;
-use crate::shared::setups::Setups;
 use kraftlint_knowledge::neighbour::SPRING;
 use kraftlint_knowledge::neighbour::variables::bare;
 use kraftlint_model::{OwnCode, SpringListener};

@@ -1,9 +1,9 @@
 //! What the other settings of a program say about its limit.
 
-use crate::shared::addresses::{addresses, host_and_port};
-use crate::shared::limit_names::{is_in_name, words};
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::programs::limit_names::{is_in_name, words};
+use crate::shared::search::addresses::{addresses, host_and_port};
+use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::neighbour::topic_keys::{TopicKey, is_topic_name};
 use kraftlint_knowledge::neighbour::variables::bare;
 
@@ -125,7 +125,8 @@ fn is_in_sentence(statement: &str, address: &str) -> bool {
 /// Does it name the image of a broker, its file, or the tool that changes its settings?
 fn names_server(statement: &str) -> bool {
     let image = ["FROM ", "image: "].iter().find_map(|key| statement.trim().strip_prefix(key));
-    image.is_some_and(signs::names_server) || contains_any(statement, &["kafka-configs", "server.properties"])
+    image.is_some_and(kafka_signs::names_server)
+        || contains_any(statement, &["kafka-configs", "server.properties"])
 }
 
 /// The value in `KAFKA_HOST=bus.example.org`. Only its ending tells it from a field such as `config.kafka.host`.

@@ -4,9 +4,9 @@ use super::files;
 use super::libraries;
 use super::mention::{KEY, Mention};
 use super::outline::Outline;
-use crate::shared::code_search;
-use crate::shared::limit_names::has_limit;
 use crate::shared::prelude::*;
+use crate::shared::programs::limit_names::has_limit;
+use crate::shared::search::source_code;
 use kraftlint_model::clients::size_limits::DefaultProducer;
 
 /// What creates a producer, or uses that of Spring.
@@ -31,7 +31,7 @@ pub(super) fn open(reader: &mut Reader<'_>, model: &Model) -> Vec<FileId> {
         if !files::is_of_program(reader, model, &name) {
             continue;
         }
-        let Some(content) = code_search::with_sign(reader, &name) else { continue };
+        let Some(content) = source_code::with_sign(reader, &name) else { continue };
         if contains_any(content.as_str(), &CALLS) && !reader.files.is_ignored(&name) {
             opened.extend(reader.open(&name).ok());
         }
@@ -43,7 +43,7 @@ pub(super) fn open(reader: &mut Reader<'_>, model: &Model) -> Vec<FileId> {
 pub(super) fn in_file(reader: &Reader<'_>, file: FileId) -> Option<(Mention, DefaultProducer)> {
     let code = reader.code(file);
     let text = code.as_str();
-    if has_limit(text.as_bytes()) || !code_search::speaks_of_kafka(text) {
+    if has_limit(text.as_bytes()) || !source_code::speaks_of_kafka(text) {
         return None;
     }
 

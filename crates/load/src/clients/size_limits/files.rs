@@ -1,8 +1,8 @@
 //! Which files are searched for limits.
 
-use crate::shared::code_search;
-use crate::shared::limit_names::has_limit;
 use crate::shared::prelude::*;
+use crate::shared::programs::limit_names::has_limit;
+use crate::shared::search::source_code;
 use crate::uncertainty::unread::open_where;
 use kraftlint_reading::source::role_of;
 
@@ -18,7 +18,7 @@ pub(super) fn open(reader: &mut Reader<'_>, model: &Model) {
         if reader.sources.find(&name).is_some() || is_of_others(reader, model, &name) {
             continue;
         }
-        if code_search::with_sign(reader, &name).is_some_and(|text| has_limit(text.bytes()))
+        if source_code::with_sign(reader, &name).is_some_and(|text| has_limit(text.bytes()))
             && !files.is_ignored(&name)
         {
             // A file that cannot be opened has nothing to point at.

@@ -6,8 +6,8 @@ use super::clues::Clues;
 use super::mention::{KEY, Mention, Size};
 use super::outline::Outline;
 use super::owner::{IGNORED_IN_CONNECTOR, Owner};
-use crate::shared::limit_names::{Name, has_limit};
 use crate::shared::prelude::*;
+use crate::shared::programs::limit_names::{Name, has_limit};
 use kraftlint_knowledge::neighbour::connect;
 use kraftlint_model::{ClusterRef, Clusters};
 

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use super::clues::Clues;
 use super::owner::Owner;
-use crate::shared::limit_names::{self, Name};
 use crate::shared::prelude::*;
+use crate::shared::programs::limit_names::{self, Name};
 use kraftlint_knowledge::neighbour::variables::bare;
 
 pub(super) const KEY: &str = "max.request.size";

@@ -9,9 +9,9 @@ use super::outline::Outline;
 use super::owner::{self, Owner};
 use super::topics;
 use super::value::{self, Value};
-use crate::shared::limit_names::{self, Name};
 use crate::shared::prelude::*;
-use crate::shared::search::Search;
+use crate::shared::programs::limit_names::{self, Name};
+use crate::shared::search::name_uses::Search;
 use kraftlint_knowledge::neighbour::connect;
 use kraftlint_knowledge::neighbour::variables::bare;
 

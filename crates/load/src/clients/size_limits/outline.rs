@@ -6,8 +6,8 @@ use std::rc::Rc;
 
 use super::clues::Clues;
 use super::constants::Constants;
-use crate::shared::limit_names::is_in_name;
 use crate::shared::prelude::*;
+use crate::shared::programs::limit_names::is_in_name;
 use kraftlint_knowledge::neighbour::variables::bare;
 
 /// Words that are further away in a line say nothing about a name.

@@ -2,8 +2,8 @@
 
 use super::clues::{Clues, KAFKA};
 use super::outline::Outline;
-use crate::shared::limit_names::{Name, REQUEST, words};
 use crate::shared::prelude::*;
+use crate::shared::programs::limit_names::{Name, REQUEST, words};
 
 /// Other servers and protocols that have limits with the same names.
 const FOREIGN: &str = "multipart servlet http https tomcat jetty undertow netty kestrel nginx ingress body \

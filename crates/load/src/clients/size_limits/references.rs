@@ -3,8 +3,8 @@
 
 use super::mention::{KEY, Mention, Size};
 use super::owner::Owner;
-use crate::shared::limit_names::{Name, REQUEST};
 use crate::shared::prelude::*;
+use crate::shared::programs::limit_names::{Name, REQUEST};
 use kraftlint_knowledge::neighbour::variables::bare;
 
 pub(super) struct References<'m> {

@@ -2,8 +2,8 @@
 
 use super::libraries::is_for_jvm;
 use super::topics;
-use crate::shared::limit_names::has_limit;
 use crate::shared::prelude::*;
+use crate::shared::programs::limit_names::has_limit;
 
 const SOURCES: &str = "src/main/";
 

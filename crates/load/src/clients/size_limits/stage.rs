@@ -16,7 +16,7 @@ use super::target::{Target, Targets};
 use super::topics;
 use crate::group::assign::beside;
 use crate::shared::prelude::*;
-use crate::shared::search::Search;
+use crate::shared::search::name_uses::Search;
 use kraftlint_model::clients::size_limits::{
     DefaultProducer, ForeignKey, LikelyProducer, LikelyTopic, LimitUse, NearbyLimits, Reach, SizeLimits,
     Unsure,

@@ -1,8 +1,8 @@
 //! The topics that source code sends to or creates, as far as it has their plain names.
 
 use super::constants::Constants;
-use crate::shared::limit_names::is_in_name;
 use crate::shared::prelude::*;
+use crate::shared::programs::limit_names::is_in_name;
 use kraftlint_knowledge::neighbour::topic_keys::is_topic_name;
 
 /// Calls whose first argument is the topic of a message.

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::constants::Constants;
-use crate::shared::limit_names::{self, Name, is_in_name};
+use crate::shared::programs::limit_names::{self, Name, is_in_name};
 use kraftlint_reading::words::{contains_any, ends_with_any, starts_with_any};
 
 /// A longer value is unknown. This also bounds the depth of its brackets.

@@ -10,8 +10,8 @@ mod scripts;
 mod sites;
 
 use crate::shared::prelude::*;
-use crate::shared::routines::PROJECT_NAME;
-use crate::shared::transfers::Transfer;
+use crate::shared::shell::routines::PROJECT_NAME;
+use crate::shared::shell::transfers::Transfer;
 use kraftlint_model::compose::launch::Launch;
 use kraftlint_model::compose::project_name::{NameSource, ProjectName, Site, WorkingDirectory};
 use kraftlint_model::{Clusters, DeploymentRef};

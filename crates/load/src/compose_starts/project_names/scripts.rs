@@ -1,10 +1,10 @@
 //! What scripts, units and pipelines copy to hosts, and where they run Compose there.
 
-use crate::shared::compose_calls::ComposeCall;
+use crate::shared::compose::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
-use crate::shared::resolved::{self, is_on_host, path_on_host};
-use crate::shared::routines::Purpose;
-use crate::shared::transfers::{self, Transfer};
+use crate::shared::shell::resolved::{self, is_on_host, path_on_host};
+use crate::shared::shell::routines::Purpose;
+use crate::shared::shell::transfers::{self, Transfer};
 use kraftlint_model::compose::project_name::Site;
 
 /// The commands of all routines.

@@ -4,8 +4,8 @@
 
 use super::scripts::{CallOnHost, Scripts};
 use crate::shared::prelude::*;
-use crate::shared::resolved::path_on_host;
-use crate::shared::transfers::Transfer;
+use crate::shared::shell::resolved::path_on_host;
+use crate::shared::shell::transfers::Transfer;
 use kraftlint_model::compose::project_name::Site;
 use kraftlint_model::{ClusterRef, Clusters, DeploymentRef, Platform};
 use kraftlint_reading::budget::Budget;

@@ -1,10 +1,10 @@
 //! Collects the variables of one start, from the inside out, and keeps those that Compose uses.
 
 use super::uses::Uses;
-use crate::shared::compose_calls::Handover;
+use crate::shared::compose::compose_calls::Handover;
 use crate::shared::prelude::*;
-use crate::shared::resolved::exports::{Export, Exports, Load};
-use crate::shared::resolved::sourced::SourcedFiles;
+use crate::shared::shell::resolved::exports::{Export, Exports, Load};
+use crate::shared::shell::resolved::sourced::SourcedFiles;
 use kraftlint_model::compose::start_environment::{StartEnvironment, StartVariable, VariableSource};
 use kraftlint_reading::source::is_makefile;
 

@@ -5,9 +5,9 @@ mod collector;
 mod routes;
 mod uses;
 
-use crate::shared::compose_calls::ComposeCall;
+use crate::shared::compose::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
-use crate::shared::resolved::sourced::SourcedFiles;
+use crate::shared::shell::resolved::sourced::SourcedFiles;
 use collector::Collector;
 use kraftlint_model::compose::start_environment::StartEnvironment;
 use kraftlint_model::{DeploymentRef, Platform};

@@ -1,8 +1,8 @@
 //! The ways on which variables get to each call of Compose: its own shell, the file around that, and whatever runs it.
 
-use crate::shared::compose_calls::{Action, Callee, ComposeCall, Handover, RoutineCalls};
+use crate::shared::compose::compose_calls::{Action, Callee, ComposeCall, Handover, RoutineCalls};
 use crate::shared::prelude::*;
-use crate::shared::routines::Routine;
+use crate::shared::shell::routines::Routine;
 use kraftlint_reading::source::is_makefile;
 
 /// The calls of Compose and of other routines, by what they lead to.

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use crate::shared::references::variables_in;
-use crate::shared::resolved::exports::is_name;
+use crate::shared::search::variable_references::variables_in;
+use crate::shared::shell::resolved::exports::is_name;
 use kraftlint_model::compose::start_environment::VariableUse;
 
 /// With these, Compose finds the Docker that runs the project.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::dirs::{Seen, first_erasure, in_init_container, in_other_service, on_machine, seen};
 use super::pod_commands::Workloads;
 use super::{unknown, variables};
-use crate::shared::delivery::digest;
+use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
 use kraftlint_model::deployments::start_commands::WholeStart;
 use kraftlint_model::diff::deploy_effects::Handling;

@@ -10,7 +10,7 @@ mod unknown;
 mod variables;
 
 use crate::platform::kubernetes::objects::Objects;
-use crate::shared::delivery::Item;
+use crate::shared::files::ansible_delivery::Item;
 use crate::shared::prelude::*;
 use commands::Commands;
 use dirs::{erased_by, first_erasure, in_init_container, on_machine, seen};

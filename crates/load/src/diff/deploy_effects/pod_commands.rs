@@ -2,7 +2,7 @@
 
 use crate::platform::kubernetes::objects::{Object, Objects};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_model::PodVolume;
 use kraftlint_model::storage::mounts::is_at_or_below;
 

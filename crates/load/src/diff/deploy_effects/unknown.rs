@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::dirs::Seen;
-use crate::shared::delivery::digest;
+use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
-use crate::shared::references::is_in_name;
+use crate::shared::search::variable_references::is_in_name;
 use kraftlint_knowledge::image::scripts::mentions_entrypoint;
 use kraftlint_knowledge::script::{Input, called_script, harm};
 use kraftlint_reading::text::Holes as _;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::unknown::{self, FOR_RUNTIME};
 use crate::shared::prelude::*;
-use crate::shared::references::is_in_name;
+use crate::shared::search::variable_references::is_in_name;
 use kraftlint_model::deployments::start_commands::WholeStart;
 
 /// The starts of the other names that Kafka's scripts read.

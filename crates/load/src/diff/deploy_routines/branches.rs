@@ -3,10 +3,10 @@
 use super::nodes::NodeIndex;
 use super::step::Step;
 use super::variables::partly_known;
-use crate::shared::compose_calls::RoutineCalls;
-use crate::shared::delivery::digest;
+use crate::shared::compose::compose_calls::RoutineCalls;
+use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
-use crate::shared::routines::{Purpose, Routine, Shell, has_word};
+use crate::shared::shell::routines::{Purpose, Routine, Shell, has_word};
 
 /// Conditions of GitHub that hold in a normal run.
 const USUAL_CONDITIONS: [&str; 3] = ["!cancelled()", "always()", "success()"];

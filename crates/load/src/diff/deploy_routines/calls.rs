@@ -2,7 +2,7 @@
 
 use super::catalog::Catalog;
 use super::step::{Call, CallKind};
-use crate::shared::compose_calls::Callee;
+use crate::shared::compose::compose_calls::Callee;
 use crate::shared::prelude::*;
 use by_name::Runner;
 

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use super::step::{Call, CallKind};
 use super::{jenkinsfile, job_order, task_files};
 use crate::platform::launch::surroundings;
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
-use crate::shared::resolved::inherited::Surroundings;
-use crate::shared::routines::{Purpose, Routine};
+use crate::shared::shell::resolved::inherited::Surroundings;
+use crate::shared::shell::routines::{Purpose, Routine};
 use by_name::Runner;
 
 /// A Jenkinsfile, a justfile or a `package.json` is only opened if it has one of these words.

@@ -4,7 +4,7 @@ use super::branches::CallsInBlocks;
 use super::catalog::Catalog;
 use super::nodes::NodeIndex;
 use crate::shared::prelude::*;
-use crate::shared::resolved::variables::Loader;
+use crate::shared::shell::resolved::variables::Loader;
 use kraftlint_reading::budget::Budget;
 
 pub(super) struct Context<'c> {

@@ -5,9 +5,9 @@
 use std::rc::Rc;
 
 use super::context::Context;
-use crate::shared::compose_calls::path_in;
+use crate::shared::compose::compose_calls::path_in;
 use crate::shared::prelude::*;
-use crate::shared::routines::{Routine, Step};
+use crate::shared::shell::routines::{Routine, Step};
 use kraftlint_model::scripts::commands::Origin;
 
 /// What parsing costs for each byte, in steps of the budget.

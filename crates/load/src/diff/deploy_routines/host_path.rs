@@ -2,8 +2,8 @@
 
 use super::variables::{name_and_default, partly_known};
 use crate::shared::prelude::*;
-use crate::shared::references::is_in_name;
-use crate::shared::resolved::{Folder, is_on_host, path_on_host};
+use crate::shared::search::variable_references::is_in_name;
+use crate::shared::shell::resolved::{Folder, is_on_host, path_on_host};
 use kraftlint_model::storage::partly_known::with_variable_names;
 use kraftlint_reading::text::HOLE;
 

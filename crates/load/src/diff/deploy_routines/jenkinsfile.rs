@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use crate::shared::prelude::*;
-use crate::shared::routines::{Purpose, Routine, Shell, Step};
+use crate::shared::shell::routines::{Purpose, Routine, Shell, Step};
 use kraftlint_model::scripts::commands::Origin;
 use kraftlint_reading::words::is_listed;
 

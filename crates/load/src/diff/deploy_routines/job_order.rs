@@ -2,9 +2,9 @@
 
 use super::step::CallKind;
 use crate::shared::prelude::*;
-use crate::shared::routines::{Routine, has_own_docker};
-use crate::shared::yaml_fields::at;
-use crate::shared::yaml_parts::pairs;
+use crate::shared::shell::routines::{Routine, has_own_docker};
+use crate::shared::yaml::yaml_fields::at;
+use crate::shared::yaml::yaml_parts::pairs;
 use kraftlint_reading::yaml::NodeId;
 
 /// The keys that choose the machine of a job.

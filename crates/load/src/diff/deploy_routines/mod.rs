@@ -30,8 +30,8 @@ mod trials;
 mod variables;
 
 use crate::shared::prelude::*;
-use crate::shared::resolved::variables::Loader;
-use crate::shared::routines::Purpose;
+use crate::shared::shell::resolved::variables::Loader;
+use crate::shared::shell::routines::Purpose;
 use branches::CallsInBlocks;
 use catalog::Catalog;
 use context::Context;

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use crate::platform::launch::Projects;
-use crate::shared::compose_calls::ComposeCall;
+use crate::shared::compose::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
-use crate::shared::signs::names_server;
+use crate::shared::search::kafka_signs::names_server;
 use kraftlint_model::{EndpointKind, Platform};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::compose::{Start, is_default_file};

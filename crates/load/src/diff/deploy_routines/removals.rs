@@ -8,7 +8,7 @@ use super::nodes::Nodes;
 use super::step::{Effect, Start, Step, UnusedVolumes};
 use super::{topics, trials};
 use crate::shared::prelude::*;
-use crate::shared::routines::{Purpose, Routine};
+use crate::shared::shell::routines::{Purpose, Routine};
 use kraftlint_model::scripts::deploy_routines::{self, Deploy, Removal, Removed};
 use kraftlint_model::storage::disks::{DataDir, Disk};
 use kraftlint_model::storage::partly_known::PartlyKnown;

@@ -6,9 +6,9 @@ use super::commands::steps_of;
 use super::context::Context;
 use super::step::{Call, CallKind, Effect, Step};
 use super::trials;
-use crate::shared::delivery::digest;
+use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
-use crate::shared::routines::Purpose;
+use crate::shared::shell::routines::Purpose;
 
 /// How often one sequence follows the calls of one routine. This also ends a recursion.
 const MOST_CALLS: usize = 16;

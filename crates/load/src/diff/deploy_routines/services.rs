@@ -5,7 +5,7 @@ use super::step::Effect;
 use super::topics::{self, is_scratch_topic};
 use super::variables::partly_known;
 use crate::shared::prelude::*;
-use crate::shared::routines::Purpose;
+use crate::shared::shell::routines::Purpose;
 use kraftlint_model::Resolved;
 use kraftlint_model::scripts::deploy_routines::{Deploy, Removal, Removed};
 

@@ -1,9 +1,9 @@
 //! Reads the recipes of a justfile and the scripts of a `package.json` as routines.
 
 use crate::shared::prelude::*;
-use crate::shared::routines::{Purpose, Routine, Shell, Step};
-use crate::shared::yaml_fields::at;
-use crate::shared::yaml_parts::pairs;
+use crate::shared::shell::routines::{Purpose, Routine, Shell, Step};
+use crate::shared::yaml::yaml_fields::at;
+use crate::shared::yaml::yaml_parts::pairs;
 use kraftlint_model::scripts::commands::Origin;
 
 pub(super) fn npm_scripts(sources: &Sources, tree: &Tree) -> Vec<Routine> {

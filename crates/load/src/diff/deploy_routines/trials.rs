@@ -2,7 +2,7 @@
 
 use super::job_order;
 use crate::shared::prelude::*;
-use crate::shared::routines::{Routine, has_word};
+use crate::shared::shell::routines::{Routine, has_word};
 use kraftlint_model::scripts::commands::Origin;
 
 /// The words that promise an empty cluster.

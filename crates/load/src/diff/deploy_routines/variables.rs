@@ -1,7 +1,7 @@
 //! The variables that the unknown parts of a command refer to, in the form that data locations have them.
 
 use crate::shared::prelude::*;
-use crate::shared::references::is_in_name;
+use crate::shared::search::variable_references::is_in_name;
 use kraftlint_model::storage::partly_known::{HoleSources, PartlyKnown};
 use kraftlint_reading::source::is_makefile;
 use kraftlint_reading::text::HOLE;

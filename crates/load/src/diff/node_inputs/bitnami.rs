@@ -5,7 +5,7 @@ use super::index::Applied;
 use super::references::{Context, References};
 use crate::platform::kubernetes::objects::ChartInput;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::bitnami_chart;
 use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};
 use kraftlint_model::diff::subject::Subject;

@@ -3,7 +3,7 @@
 use super::fields::{self, Exceptions, is_among};
 use super::files::Opener;
 use super::service_hash;
-use crate::shared::dockerfiles;
+use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::dockerfile;
 use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};

@@ -1,7 +1,7 @@
 //! Turns a tree of YAML into one part for each of its values.
 
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_model::diff::node_inputs::{Content, DEFINITION, Part, Parts, Takes};
 use kraftlint_model::diff::subject::Subject;
 use kraftlint_reading::wildcard;

@@ -1,7 +1,7 @@
 //! The commands that leave all nodes alone: they are for other services, or only add a topic.
 
 use crate::shared::prelude::*;
-use crate::shared::resolved::BareCommand;
+use crate::shared::shell::resolved::BareCommand;
 use kraftlint_reading::compose::CommandLine;
 use kraftlint_reading::text::HOLE;
 

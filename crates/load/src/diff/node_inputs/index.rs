@@ -3,7 +3,7 @@
 use super::fields;
 use crate::platform::kubernetes::objects::{Object, Objects};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_model::diff::node_inputs::{Part, Parts, Takes};
 use kraftlint_model::diff::subject::Subject;
 

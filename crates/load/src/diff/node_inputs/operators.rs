@@ -6,7 +6,7 @@ use super::fields::{self, Exceptions, is_among};
 use super::index::{Applied, Index};
 use super::references::{Context, References};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};
 use kraftlint_model::diff::subject::Subject;

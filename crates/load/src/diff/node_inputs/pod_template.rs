@@ -4,7 +4,7 @@
 
 use crate::platform::kubernetes::objects::Object;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_reading::size::Units;
 
 /// The values that are the same as none: the end of the key above, the key, and the value.

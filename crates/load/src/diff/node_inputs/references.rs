@@ -6,7 +6,7 @@ use super::fields;
 use super::files::Opener;
 use super::index::{Applied, Index};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::kubernetes::decoded;
 use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};
 use kraftlint_model::diff::subject::{Route, Subject};

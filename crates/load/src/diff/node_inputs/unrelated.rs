@@ -4,8 +4,8 @@ use crate::platform::kubernetes::charts::deploy_kafka;
 use crate::platform::kubernetes::kustomize::{PATCHES, Target, bodies};
 use crate::platform::kubernetes::objects::{Object, Objects, is_kustomization};
 use crate::shared::prelude::*;
-use crate::shared::signs::{OPERATOR_KINDS, names_server};
-use crate::shared::value::Value;
+use crate::shared::search::kafka_signs::{OPERATOR_KINDS, names_server};
+use crate::shared::yaml::value::Value;
 use kraftlint_model::Form;
 use kraftlint_model::diff::node_inputs::File;
 

@@ -4,7 +4,7 @@ use super::fields::{self, is_among};
 use super::index::{Applied, SELECTING, selector};
 use super::pod_template;
 use super::references::{Context, References};
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_model::diff::node_inputs::{Part, Parts, Takes};
 use kraftlint_model::diff::subject::Subject;
 

@@ -1,8 +1,8 @@
 //! The default in `--bootstrap-server "${BOOTSTRAP:-kafka-1:9092}"`, which is a guess at the cluster of a script.
 
 use crate::group::grouping;
-use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
+use crate::shared::shell::command_kinds::Commands;
 use kraftlint_model::Topic;
 use kraftlint_model::uncertainty::doubts::{About, Doubt, Target};
 

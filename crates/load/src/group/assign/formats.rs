@@ -1,8 +1,8 @@
 //! Which node or cluster a `kafka-storage format` in a script is for.
 
 use super::{Around, Near};
-use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
+use crate::shared::shell::command_kinds::ScriptFile;
 use kraftlint_knowledge::script::Format;
 use kraftlint_model::{ClusterRef, Clusters, Table};
 

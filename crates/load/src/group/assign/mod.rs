@@ -12,9 +12,9 @@ pub(crate) mod unproven;
 use std::cell::OnceCell;
 
 use super::grouping;
-use crate::shared::commands::{self, ScriptFile};
-use crate::shared::pipelines;
 use crate::shared::prelude::*;
+use crate::shared::shell::command_kinds::{self, ScriptFile};
+use crate::shared::shell::pipelines;
 use beside::Beside;
 use declared::Declared;
 use default_servers::{default_servers, doubt_about_default, doubt_despite_default};
@@ -258,7 +258,7 @@ pub(crate) fn assign(
     hand_out(tools, clusters, |cluster| &mut cluster.tools);
 
     for (target, format) in formats {
-        let id = commands::cluster_id(format);
+        let id = command_kinds::cluster_id(format);
         match target {
             Target::Node(n) => {
                 // A node that mounts the script has the command already.

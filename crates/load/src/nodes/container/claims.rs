@@ -5,9 +5,9 @@
 use super::program;
 use super::run::Program;
 use super::view::{Claim, Container};
-use crate::shared::identity::{Key, addresses};
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::properties::identity_keys::{Key, addresses};
+use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::image::{self, Facts, Family, variable};
 
 /// What speaks for a container, the strongest first.
@@ -116,7 +116,7 @@ fn evidence(reader: &Reader<'_>, process: &Process) -> Evidence {
         is_certain: facts.is_kafka() || is_named_in_settings(process),
         has_ports_or_disk: has_ports(process) || has_disk,
         is_not_a_tool: facts.family != Family::Tool,
-        is_called_kafka: image_of(process).is_some_and(signs::says_kafka),
+        is_called_kafka: image_of(process).is_some_and(kafka_signs::says_kafka),
     }
 }
 

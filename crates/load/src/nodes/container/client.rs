@@ -2,9 +2,9 @@
 
 use super::neighbour::{received, through_property_file};
 use super::view::Container;
-use crate::shared::binding;
 use crate::shared::prelude::*;
-use crate::shared::program::by_kind;
+use crate::shared::programs::program::by_kind;
+use crate::shared::programs::spring_binding;
 use kraftlint_knowledge::image::{self, Environment};
 use kraftlint_knowledge::kafka::mention::says_kafka;
 use kraftlint_knowledge::neighbour::variables::names_servers;
@@ -34,7 +34,7 @@ pub(super) fn client(
         .filter_map(|v| Some((v.name.clone(), v.value.clone()?)))
         .filter(|(_, value)| !value.as_str().trim().is_empty())
         .map(|(name, value)| (name, if program.is_none() { without_json(value) } else { value }));
-    let mut bootstrap = binding::lists(named);
+    let mut bootstrap = spring_binding::lists(named);
     if bootstrap.is_empty() {
         return None;
     }

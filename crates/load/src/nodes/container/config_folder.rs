@@ -2,7 +2,7 @@
 //!
 //! Such a folder is empty at the first start, so the variables probably count.
 
-use crate::shared::assumed::Provisional;
+use crate::shared::files::assumed::Provisional;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::{ConfigFile, Facts};
 

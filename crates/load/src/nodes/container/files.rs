@@ -6,7 +6,7 @@ use super::run::Run;
 use super::vendor_scripts;
 use super::view::Container;
 use crate::shared::prelude::*;
-use crate::shared::{owner, standalone, template};
+use crate::shared::properties::{owner, standalone, template};
 use kraftlint_knowledge::image::dockerfile::Built;
 use kraftlint_knowledge::image::{ConfigFile, Environment, Facts, Family};
 use kraftlint_knowledge::kafka::{pem, placeholder};

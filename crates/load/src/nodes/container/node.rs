@@ -6,10 +6,11 @@ use super::files::{self, config_file, config_mount, server_mount, stays_empty};
 use super::run::{Program, Run};
 use super::view::{Claim, Container};
 use super::{own_cluster_ids, own_start, vendor_scripts};
-use crate::shared::identity::{Key, addresses};
+use crate::shared::compose::toolbox::is_toolbox;
 use crate::shared::prelude::*;
-use crate::shared::toolbox::is_toolbox;
-use crate::shared::{commands, edited};
+use crate::shared::properties::edited;
+use crate::shared::properties::identity_keys::{Key, addresses};
+use crate::shared::shell::command_kinds;
 use kraftlint_knowledge::image::dockerfile::Built;
 use kraftlint_knowledge::image::reference::Reference;
 use kraftlint_knowledge::image::scripts::{guards_entrypoint, uses_entrypoint};
@@ -103,10 +104,10 @@ pub(super) fn read(
         run.program == Program::Server && !run.script.edits.is_empty() && !deployment.is_kubernetes();
     node.settings.shrink();
     let earlier = container.earlier.formats();
-    let earlier_ids = earlier.iter().filter_map(commands::cluster_id);
+    let earlier_ids = earlier.iter().filter_map(command_kinds::cluster_id);
     node.cluster_ids.extend(earlier_ids.filter(|id| matches!(id.value, IdValue::Known(_))));
     for format in &run.script.formats {
-        node.cluster_ids.extend(commands::cluster_id(format));
+        node.cluster_ids.extend(command_kinds::cluster_id(format));
         node.formats.push(format.clone());
     }
     if let Some(pod) = deployment.pod_of(at) {
@@ -334,7 +335,7 @@ fn by_entrypoint(
         node.cluster_ids.extend(
             in_build
                 .iter()
-                .filter_map(commands::cluster_id)
+                .filter_map(command_kinds::cluster_id)
                 .filter(|id| matches!(id.value, IdValue::Known(_))),
         );
     } else if container.is_undisturbed() || run.is_harmless {

@@ -2,8 +2,8 @@
 //! unknown, but they differ.
 
 use super::view::Container;
-use crate::shared::commands;
 use crate::shared::prelude::*;
+use crate::shared::shell::command_kinds;
 use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use kraftlint_model::{Backing, Pod};
 
@@ -30,7 +30,7 @@ pub(super) fn mark(container: &Container<'_>, own: &Script, pod: &Pod, node: &mu
     };
 
     let formats = container.earlier.formats();
-    node.cluster_ids.extend(formats.iter().filter_map(commands::cluster_id).filter(differs));
+    node.cluster_ids.extend(formats.iter().filter_map(command_kinds::cluster_id).filter(differs));
     for id in node.cluster_ids.iter_mut().filter(|id| differs(id)) {
         id.value = IdValue::Random;
     }

@@ -3,10 +3,12 @@
 use super::files::{as_received, config_file};
 use super::run::Run;
 use super::view::Container;
+use crate::shared::files::reader::has_any;
+use crate::shared::image::dockerfiles;
+use crate::shared::image::script_walk::{Start, Walk};
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
-use crate::shared::walk::{Start, Walk};
-use crate::shared::{commands, dockerfiles, edited, owner};
+use crate::shared::properties::{edited, owner};
+use crate::shared::shell::command_kinds;
 use kraftlint_knowledge::image::reference::Reference;
 use kraftlint_knowledge::script::{Format, ServerStart};
 use kraftlint_reading::text::Holes as _;
@@ -141,7 +143,7 @@ pub(super) fn add_id_of_build(node: &mut Node, container: &Container<'_>, run: &
     // With several, each is for another node.
     let formats = Script { commands: run.build.clone(), ..Script::default() }.formats();
     if let [format @ Format { cluster_id: Some(script::ClusterId::Known(_)), .. }] = formats.as_slice() {
-        node.cluster_ids.extend(commands::cluster_id(format));
+        node.cluster_ids.extend(command_kinds::cluster_id(format));
     }
 }
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::view::Container;
+use crate::shared::image::script_walk::Walk;
 use crate::shared::prelude::*;
-use crate::shared::walk::Walk;
 use kraftlint_knowledge::script::Input;
 use kraftlint_model::deployments::start_commands::{Started, WholeStart};
 use kraftlint_reading::container::MountKind;

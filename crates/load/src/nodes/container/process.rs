@@ -6,8 +6,8 @@
 use super::run::Program;
 use super::view::Claim;
 use super::{client, invisible, neighbour, node, own_start, preparation, program, tools};
-use crate::shared::commands::{Commands, ScriptFile};
 use crate::shared::prelude::*;
+use crate::shared::shell::command_kinds::{Commands, ScriptFile};
 use kraftlint_model::deployments::start_commands::Started;
 use kraftlint_model::{Form, Phase, Topic, Unread};
 

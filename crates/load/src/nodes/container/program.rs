@@ -4,9 +4,9 @@
 use super::guards::depends_on_unseen_file;
 use super::run::{Program, Run, is_assignment};
 use super::view::{Claim, Container};
-use crate::shared::commands::Commands;
+use crate::shared::image::script_walk::Walk;
 use crate::shared::prelude::*;
-use crate::shared::walk::Walk;
+use crate::shared::shell::command_kinds::Commands;
 use kraftlint_knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint, uses_entrypoint};
 use kraftlint_reading::text::Holes as _;
 

@@ -1,6 +1,6 @@
 //! What the command of a container does, as plain data. `program` finds it out.
 
-use crate::shared::commands::Commands;
+use crate::shared::shell::command_kinds::Commands;
 use kraftlint_knowledge::script::Command;
 use kraftlint_model::deployments::start_commands::Started;
 use kraftlint_reading::gap::Gap;

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use super::files::text_at;
 use super::view::Container;
-use crate::shared::addresses::is_local;
 use crate::shared::prelude::*;
-use crate::shared::tool_settings;
+use crate::shared::programs::tool_settings;
+use crate::shared::search::addresses::is_local;
 use kraftlint_knowledge::script::Call;
 use kraftlint_model::{Runner, Tool, Topic};
 

@@ -3,11 +3,11 @@
 use std::borrow::Cow;
 
 use super::run::{Program, Run, is_assignment};
-use crate::shared::build_context::BuildContext;
-use crate::shared::contents::Contents;
-use crate::shared::dockerfiles;
+use crate::shared::image::build_context::BuildContext;
+use crate::shared::image::container_files::Contents;
+use crate::shared::image::dockerfiles;
+use crate::shared::image::script_walk::Start;
 use crate::shared::prelude::*;
-use crate::shared::walk::Start;
 use kraftlint_knowledge::image::dockerfile::Built;
 use kraftlint_knowledge::image::reference::Reference;
 use kraftlint_knowledge::image::scripts::{mentions_entrypoint, unsets_variable};

@@ -1,10 +1,12 @@
 //! Property files that a Dockerfile near them copies into an image.
 
-use crate::shared::build_context::BuildContext;
-use crate::shared::contents::Contents;
+use crate::shared::image::build_context::BuildContext;
+use crate::shared::image::container_files::Contents;
+use crate::shared::image::dockerfiles;
+use crate::shared::image::script_walk::{Start, Walk};
 use crate::shared::prelude::*;
-use crate::shared::walk::{Start, Walk};
-use crate::shared::{commands, dockerfiles, edited, standalone};
+use crate::shared::properties::{edited, standalone};
+use crate::shared::shell::command_kinds;
 use kraftlint_knowledge::image::dockerfile::Built;
 use kraftlint_knowledge::image::{self, Image, dockerfile};
 use kraftlint_knowledge::kafka::placeholder;
@@ -99,7 +101,7 @@ fn follow(reader: &mut Reader<'_>, node: &mut Node, built: &Built, context: &Bui
     for format in &node.formats {
         if matches!(&format.cluster_id, Some(script::ClusterId::Known(id)) if id.slice().uses().next().is_none())
         {
-            node.cluster_ids.extend(commands::cluster_id(format).filter(|_| is_own(format)));
+            node.cluster_ids.extend(command_kinds::cluster_id(format).filter(|_| is_own(format)));
         }
     }
 

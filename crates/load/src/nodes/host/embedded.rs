@@ -8,8 +8,9 @@ use std::sync::Arc;
 use super::pieces::{self, Piece};
 use crate::platform::kubernetes::objects::{Made, Objects};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
-use crate::shared::{owner, standalone, starts, template};
+use crate::shared::properties::{owner, standalone, template};
+use crate::shared::shell::server_starts;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::script::{Edit, HereDocument, PossibleEdits, Reach, Shell};
 use kraftlint_model::Document;
 use kraftlint_reading::jinja::{self, Syntax};
@@ -121,7 +122,7 @@ pub(crate) fn find(
                 Some((at, origin)) => {
                     node.mark_edited_unknown(&PossibleEdits::after(&edits, at, writes_server));
                     let is_it = |file: &Text| script::may_be_same(file.as_str(), origin.file.as_str());
-                    starts::change(
+                    server_starts::change(
                         &mut node,
                         &Vec::from_iter(overriding.iter().filter(|start| start.config.iter().any(is_it))),
                     );

@@ -2,9 +2,9 @@
 
 use std::cell::LazyCell;
 
-use crate::shared::examples::as_dotenv_example;
+use crate::shared::files::examples::as_dotenv_example;
+use crate::shared::files::setup_folders::Setups;
 use crate::shared::prelude::*;
-use crate::shared::setups::Setups;
 use kraftlint_knowledge::image::variable::has_prefix;
 use kraftlint_model::EnvEntry;
 use kraftlint_reading::dotenv;

@@ -1,7 +1,7 @@
 //! Scripts that edit the sample file of a Kafka that is already installed. Someone may have changed that file before.
 
-use crate::shared::edited;
 use crate::shared::prelude::*;
+use crate::shared::properties::edited;
 
 const QUORUM_KEYS: [&str; 2] = ["quorum.voters=", "quorum.bootstrap.servers="];
 

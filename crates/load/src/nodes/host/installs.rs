@@ -2,8 +2,8 @@
 
 use super::installed_sample;
 use crate::shared::prelude::*;
-use crate::shared::starts;
-use crate::shared::{commands, edited, owner, standalone};
+use crate::shared::properties::{edited, owner, standalone};
+use crate::shared::shell::{command_kinds, server_starts};
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_knowledge::script::{Disk, Edit, File, Format, PossibleEdits, ServerStart, Shell};
 use kraftlint_reading::compose::Problem;
@@ -87,9 +87,9 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
         if installed.is_some() {
             installed_sample::forget(&mut node);
         }
-        starts::change(&mut node, &Vec::from_iter(&config.start));
+        server_starts::change(&mut node, &Vec::from_iter(&config.start));
         node.is_written_by_script = true;
-        node.cluster_ids.extend(config.formats.iter().filter_map(commands::cluster_id));
+        node.cluster_ids.extend(config.formats.iter().filter_map(command_kinds::cluster_id));
         // Another command may move the formatted folder, or make a link to it.
         let is_named = |dirs: &Text| {
             script

@@ -1,8 +1,8 @@
 //! JAAS files beside the property files of nodes. Whoever starts a node by hand passes one, and no file need say so.
 
+use crate::shared::files::reader::has_any;
+use crate::shared::files::setup_folders::Setups;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
-use crate::shared::setups::Setups;
 
 /// Records the nodes with SASL whose setup has such a file.
 pub(super) fn find(reader: &Reader<'_>, model: &mut Model) {

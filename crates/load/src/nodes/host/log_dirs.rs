@@ -3,7 +3,7 @@
 use std::hash::Hash;
 
 use crate::shared::prelude::*;
-use crate::shared::standalone;
+use crate::shared::properties::standalone;
 use kraftlint_model::Meta;
 use kraftlint_reading::source;
 

@@ -24,8 +24,8 @@ mod templates;
 mod topic_files;
 
 use crate::platform::kubernetes::objects::Objects;
-use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
+use crate::shared::shell::command_kinds::ScriptFile;
 
 /// Adds what runs on hosts, and returns the commands for Kafka in scripts.
 ///

@@ -1,7 +1,7 @@
 //! A template that takes the node id and the ids of the voters from the positions of hosts in one group.
 
 use crate::shared::prelude::*;
-use crate::shared::{standalone, template};
+use crate::shared::properties::{standalone, template};
 use kraftlint_model::Numbering;
 use kraftlint_reading::jinja::Syntax;
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::shared::commands::Commands;
+use crate::shared::files::rendered::HostScript;
 use crate::shared::prelude::*;
-use crate::shared::rendered::HostScript;
+use crate::shared::shell::command_kinds::Commands;
 use kraftlint_knowledge::script::CreateTopic;
 use kraftlint_model::scripts::commands::Origin;
 use kraftlint_model::{Platform, Topic};

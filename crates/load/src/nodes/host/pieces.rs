@@ -1,7 +1,7 @@
 //! A server's file that a script writes with one here-document, and continues with others.
 
 use crate::shared::prelude::*;
-use crate::shared::standalone;
+use crate::shared::properties::standalone;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_knowledge::script::HereDocument;
 

@@ -1,10 +1,10 @@
 //! The topics and tools in the scripts and commands that were filled in for a host.
 
 use super::script_files;
-use crate::shared::commands::Commands;
+use crate::shared::files::rendered::HostScript;
 use crate::shared::prelude::*;
-use crate::shared::rendered::HostScript;
-use crate::shared::tool_settings;
+use crate::shared::programs::tool_settings;
+use crate::shared::shell::command_kinds::Commands;
 use kraftlint_knowledge::script::Call;
 use kraftlint_model::{Runner, Tool, Topic};
 

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use super::{installs, script_files};
 use crate::platform::ansible;
-use crate::shared::commands::{Commands, ScriptFile};
-use crate::shared::known_starts;
+use crate::shared::compose::known_starts;
 use crate::shared::prelude::*;
-use crate::shared::{cloud_init, pipelines};
+use crate::shared::shell::command_kinds::{Commands, ScriptFile};
+use crate::shared::shell::{cloud_init, pipelines};
 use kraftlint_knowledge::script::Shell;
 use kraftlint_model::{Stack, Topic};
 

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::shared::commands::ScriptFile;
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
-use crate::shared::standalone;
-use crate::shared::starts::{change, reads_variables};
+use crate::shared::properties::standalone;
+use crate::shared::shell::command_kinds::ScriptFile;
+use crate::shared::shell::server_starts::{change, reads_variables};
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_knowledge::script::{Edit, PossibleEdits, ServerStart};
 use kraftlint_model::{JaasFile, Table};

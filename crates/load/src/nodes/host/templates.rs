@@ -3,10 +3,11 @@
 use std::sync::Arc;
 
 use super::{group_templates, numbering};
+use crate::shared::files::setup_folders::Setups;
 use crate::shared::prelude::*;
-use crate::shared::search::Search;
-use crate::shared::setups::Setups;
-use crate::shared::{owner, signs, standalone, template};
+use crate::shared::properties::{owner, standalone, template};
+use crate::shared::search::kafka_signs;
+use crate::shared::search::name_uses::Search;
 use kraftlint_model::Document;
 use kraftlint_reading::jinja::{self, Syntax};
 use kraftlint_reading::source::role_of;
@@ -80,7 +81,7 @@ fn editing_files<'a>(search: &Search<'a>) -> HashSet<&'a str> {
     for place in search.places("--override") {
         let name = search.reader.sources.name(place.file);
         let is_for_kafka =
-            || signs::says_kafka(name) || search.reader.says(place.file, &["kafka", ".properties"]);
+            || kafka_signs::says_kafka(name) || search.reader.says(place.file, &["kafka", ".properties"]);
         if !files.contains(name) && search.name_at(place.file, place.start) == "--override" && is_for_kafka()
         {
             files.insert(name);

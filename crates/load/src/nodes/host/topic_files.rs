@@ -1,7 +1,7 @@
 //! Property files with the settings of a topic, and the commands that apply them.
 
-use crate::shared::owner::TOPIC_NAMES;
 use crate::shared::prelude::*;
+use crate::shared::properties::owner::TOPIC_NAMES;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_model::{Topic, TopicFile};
 

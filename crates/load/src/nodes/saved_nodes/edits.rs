@@ -3,8 +3,8 @@
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
 use super::{Homes, home_of_saved};
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
 use kraftlint_model::snapshots::nodes::{Digests, FOLDER};
 
 /// A file of a general format counts if it has one of these.

@@ -4,8 +4,8 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use super::saved::Saved;
-use crate::shared::likeness;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_knowledge::kafka::voter;
 use kraftlint_model::Platform;
@@ -151,7 +151,7 @@ impl<'m> Index<'m> {
             for name in names(model, node) {
                 index.names.entry(name).or_default().push(node);
             }
-            for host in distinct(likeness::hosts(node)) {
+            for host in distinct(same_node::hosts(node)) {
                 index.addresses.entry(host).or_default().push(node);
             }
             if let Some(id) = node.id() {
@@ -168,7 +168,7 @@ impl<'m> Index<'m> {
     fn by_address(&self, saved: &Saved) -> Option<NodeRef> {
         let server = saved.server.as_ref()?;
         let as_voter = server.voters().zip(server.id()).and_then(|((_, voters), id)| voters.get(id)?.host());
-        let mut hosts = likeness::hosts(server).chain(as_voter.map(address::lower));
+        let mut hosts = same_node::hosts(server).chain(as_voter.map(address::lower));
         hosts.find_map(|host| {
             self.called(&host, saved).or_else(|| self.called(host.split('.').next()?, saved))
         })
@@ -176,7 +176,7 @@ impl<'m> Index<'m> {
 
     /// Several nodes may share a machine, so this comes after the ids.
     fn by_listener(&self, saved: &Saved) -> Option<NodeRef> {
-        let mut hosts = likeness::hosts(saved.server.as_ref()?);
+        let mut hosts = same_node::hosts(saved.server.as_ref()?);
         hosts.find_map(|host| only(self.addresses.get(host.as_ref())?, |node| may_be(node, saved)))
     }
 

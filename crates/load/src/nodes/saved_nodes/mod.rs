@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 
 use crate::select::discover::Found;
 use crate::shared::prelude::*;
-use crate::shared::standalone;
+use crate::shared::properties::standalone;
 use kraftlint_model::snapshots::nodes::{FOLDER, View};
 use saved::Saved;
 

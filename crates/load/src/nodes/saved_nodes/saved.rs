@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::shared::owner::{self, Owner};
 use crate::shared::prelude::*;
-use crate::shared::standalone;
+use crate::shared::properties::owner::{self, Owner};
+use crate::shared::properties::standalone;
 use kraftlint_knowledge::secret::is_secret_key;
 use kraftlint_model::Meta;
 use kraftlint_reading::compose::Problem;

@@ -5,10 +5,10 @@ use std::sync::Arc;
 
 use super::nearby::is_named_in;
 use super::reach::{self, Reach};
-use crate::shared::cloud_init;
 use crate::shared::firewall::changes::{self, Change, Step};
 use crate::shared::firewall::{reloads, replay, tasks};
 use crate::shared::prelude::*;
+use crate::shared::shell::cloud_init;
 use kraftlint_model::network::firewall::{Action, Firewall, Manager, Rule};
 
 /// What one script does to firewalls.

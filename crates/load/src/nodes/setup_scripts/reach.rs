@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use super::nearby::{Nearby, is_named_in};
-use crate::shared::likeness::shared_end;
-use crate::shared::pipelines;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node::shared_end;
+use crate::shared::shell::pipelines;
 use kraftlint_model::Stack;
 use kraftlint_reading::text::HOLE;
 

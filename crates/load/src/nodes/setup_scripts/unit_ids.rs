@@ -3,8 +3,8 @@
 //! For `/etc/default/kafka`, it tries `etc/default/kafka`, `default/kafka` and `kafka`: first in the folder of the node's settings
 //! and above it, then beside the unit.
 
-use crate::shared::commands::{id_variable, id_with_value};
 use crate::shared::prelude::*;
+use crate::shared::shell::command_kinds::{id_variable, id_with_value};
 use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_model::{Cluster, Clusters};

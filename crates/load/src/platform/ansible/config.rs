@@ -2,7 +2,7 @@
 
 use super::followed;
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
 
 /// The settings of an `ansible.cfg` that are followed.
 #[derive(Default)]
@@ -25,7 +25,7 @@ pub(super) struct Config {
 impl Config {
     pub(super) fn parse(text: &[u8], folder: &str) -> Config {
         let mut config = Config::default();
-        for (key, value) in signs::lines(text).filter_map(|line| line.pair()) {
+        for (key, value) in kafka_signs::lines(text).filter_map(|line| line.pair()) {
             let value = value.split(';').next().unwrap_or_default();
             let words = value.split([',', ':', ' ', '[', ']', '"', '\'']);
             let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
@@ -70,7 +70,7 @@ pub(super) fn is_yes(word: &str) -> bool {
 /// The names of the variables that the commands in a script or a workflow pass with `--extra-vars`.
 pub(super) fn extra_variables(text: &[u8]) -> Vec<String> {
     let (mut names, mut is_continued) = (Vec::new(), false);
-    for line in signs::lines(text) {
+    for line in kafka_signs::lines(text) {
         let is_command = is_continued || (line.text.contains("ansible-playbook") && !is_sentence(line.text));
         is_continued = is_command && line.text.ends_with('\\');
         if !is_command {

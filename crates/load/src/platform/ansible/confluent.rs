@@ -9,7 +9,7 @@ use super::variables::Layer;
 use super::{confluent_archive, confluent_clients, confluent_variables, nodes, rendered};
 use crate::platform::copies;
 use crate::platform::machines::Machines;
-use crate::shared::delivery::{Delivery, Item};
+use crate::shared::files::ansible_delivery::{Delivery, Item};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::version::Named;
 use kraftlint_model::diff::node_inputs::Takes;

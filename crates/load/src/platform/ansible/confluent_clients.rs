@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use super::run::{Context, Run};
 use crate::shared::prelude::*;
-use crate::shared::program::{self, Entry, Inside};
-use crate::shared::standalone;
+use crate::shared::programs::program::{self, Entry, Inside};
+use crate::shared::properties::standalone;
 use kraftlint_knowledge::neighbour::{self, Program, connect};
 use kraftlint_model::{ClientKind, Host};
 use kraftlint_reading::jinja::{Evaluator, Value};

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use super::marks::{Marker, leaves};
 use super::run::{Context, Run};
 use super::variables::Layer;
-use crate::shared::delivery::Item;
+use crate::shared::files::ansible_delivery::Item;
 use crate::shared::prelude::*;
 use kraftlint_model::diff::subject::Subject;
 use kraftlint_reading::jinja::{Scope as _, Value};

@@ -3,7 +3,7 @@
 
 use crate::platform::{docker, docker_run};
 use crate::shared::prelude::*;
-use crate::shared::yaml_fields::at;
+use crate::shared::yaml::yaml_fields::at;
 use kraftlint_knowledge::script::{DockerRun, Edit};
 use kraftlint_model::Platform;
 use kraftlint_reading::compose::Project;

@@ -7,9 +7,9 @@ use super::restarts::NEIGHBOURS;
 use super::run::{Context, Hosts, Run};
 use super::task::{self, Chance, Module, Task};
 use super::{followed, nodes};
-use crate::shared::delivery::{Delivery, Item};
+use crate::shared::files::ansible_delivery::{Delivery, Item};
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::script::harm;
 use kraftlint_model::diff::node_inputs::Takes;
 use kraftlint_model::diff::subject::{Route, Subject, TaskEffect};
@@ -279,7 +279,7 @@ fn mark_options(marker: &mut Marker<'_, '_, '_, '_>, task: &AnyTask<'_>, is_file
 
 /// `None` for the settings of a server and for a compose file, which are compared by their meaning.
 fn rendered(path: &str, filled: &Filled) -> Option<Item> {
-    let is_compose = signs::lines(filled.text.as_str().as_bytes()).any(|line| line.text == "services:");
+    let is_compose = kafka_signs::lines(filled.text.as_str().as_bytes()).any(|line| line.text == "services:");
     let is_server =
         !by_name::is_sh(path) && !path.ends_with(".service") && nodes::server_text(filled).is_some();
     (!is_compose && !is_server).then(|| Item::Rendered { path: path.to_owned(), text: filled.text.to_text() })

@@ -7,7 +7,7 @@ use super::config;
 use super::progress::Signal;
 use super::restarts::Effect;
 use super::run::{Context, Hosts, Run};
-use crate::shared::delivery::{Item, digest};
+use crate::shared::files::ansible_delivery::{Item, digest};
 use crate::shared::prelude::*;
 use kraftlint_model::diff::ansible_handlers::{Outcome, Restart};
 use kraftlint_reading::jinja::{Filled, Value};

@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use crate::shared::prelude::*;
-use crate::shared::signs::{self, says_kafka};
-use crate::shared::yaml_slips;
+use crate::shared::search::kafka_signs::{self, says_kafka};
+use crate::shared::yaml::yaml_mistakes;
 use kraftlint_knowledge::spelling;
 use kraftlint_reading::budget::{Limit, beyond};
 
@@ -85,19 +85,21 @@ pub(super) fn has_usual_path(file: &str) -> bool {
 /// like an inventory needs no group.
 fn group_in_ini(file: &str, text: &[u8]) -> Option<Range<usize>> {
     let is_named = is_named(file);
-    let may_be_broken = is_named && signs::lines(text).any(|line| line.text.starts_with('['));
+    let may_be_broken = is_named && kafka_signs::lines(text).any(|line| line.text.starts_with('['));
     let is_host = |line: &str| {
         let mut words = line.split_whitespace();
         words.next().is_some_and(|host| !host.contains('=') && !host.starts_with('[') && !host.ends_with(':'))
             && words.next().is_none_or(|variable| variable.find('=').map_or(may_be_broken, |at| at > 0))
     };
-    let groups = signs::lines(text).zip(signs::lines(text).skip(1));
+    let groups = kafka_signs::lines(text).zip(kafka_signs::lines(text).skip(1));
     let groups = groups.filter(|(line, next)| {
         line.text.starts_with('[') && (is_named || line.text.ends_with(']')) && is_host(next.text)
     });
     let group = groups.min_by_key(|(line, _)| !says_kafka(line.text)).map(|(line, _)| line.place(line.text));
     let first = || {
-        signs::lines(text).next().filter(|line| is_named && is_host(line.text) && line.text != "localhost")
+        kafka_signs::lines(text)
+            .next()
+            .filter(|line| is_named && is_host(line.text) && line.text != "localhost")
     };
     group.or_else(|| first().and_then(|line| Some(line.place(line.text.split_whitespace().next()?))))
 }
@@ -108,8 +110,8 @@ fn is_named(file: &str) -> bool {
 
 /// The first line of an inventory in YAML that breaks before its first host.
 fn start_of_broken(file: &str, tree: &Tree) -> Option<Span> {
-    let line = signs::lines(tree.source().as_bytes()).find(|line| line.text != "---")?;
-    let is_it = is_named(file) && line.text.ends_with(':') && yaml_slips::syntax_error(tree).is_some();
+    let line = kafka_signs::lines(tree.source().as_bytes()).find(|line| line.text != "---")?;
+    let is_it = is_named(file) && line.text.ends_with(':') && yaml_mistakes::syntax_error(tree).is_some();
     is_it.then(|| Span::new(tree.file(), line.place(line.text)))
 }
 

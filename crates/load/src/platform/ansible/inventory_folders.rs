@@ -6,9 +6,9 @@ use super::inventories::{self, FOLDERS, Found, KEYS_OF_GROUP};
 use super::inventory::{ALL, Inventory, UNGROUPED};
 use super::repository::Repository;
 use super::{data, followed, ini};
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
 use kraftlint_reading::budget::Budget;
 
 /// Ansible leaves these out of a folder.
@@ -171,7 +171,7 @@ fn files_of(repository: &Repository<'_, '_>, source: &Source) -> Vec<String> {
 fn part(reader: &mut Reader<'_>, name: &str) -> Option<Part> {
     let Ok(content) = reader.content(name) else { return Some(Part::Dynamic) };
     let text = content.bytes();
-    let lines = || signs::lines(text).map(|line| line.text);
+    let lines = || kafka_signs::lines(text).map(|line| line.text);
     if let Some(plugin) = lines().find(|line| line.starts_with("plugin:")) {
         return Some(if plugin.contains("constructed") { Part::Constructed } else { Part::Dynamic });
     }

@@ -7,7 +7,7 @@ use super::repository::{Goal, Repository};
 use super::run::{Context, Run};
 use super::setup::Setup;
 use crate::shared::prelude::*;
-use crate::shared::signs::{self, says_kafka};
+use crate::shared::search::kafka_signs::{self, says_kafka};
 use kraftlint_model::{Form, Unread};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::jinja::Traced;
@@ -178,7 +178,7 @@ fn id_sources(
 fn id_lines(setup: &Setup) -> Vec<Span> {
     let mut places = Vec::new();
     for filled in setup.files.iter().filter_map(|file| file.contents.as_ref()) {
-        for line in signs::lines(filled.text.as_str().as_bytes()) {
+        for line in kafka_signs::lines(filled.text.as_str().as_bytes()) {
             if contains_any(line.text, &ID_KEYS) {
                 places.extend(filled.text.slice(line.place(line.text)).sources());
             }

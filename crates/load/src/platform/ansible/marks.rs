@@ -2,7 +2,7 @@
 
 use super::run::{Context, Run};
 use super::variables::is_set_by_ansible;
-use crate::shared::delivery::{Item, Mark};
+use crate::shared::files::ansible_delivery::{Item, Mark};
 use crate::shared::prelude::*;
 use kraftlint_model::diff::node_inputs::ENCRYPTED;
 use kraftlint_model::diff::subject::Subject;

@@ -60,7 +60,8 @@ use std::sync::Arc;
 
 use super::machines::Machines;
 use crate::shared::prelude::*;
-use crate::shared::{signs, yaml_slips};
+use crate::shared::search::kafka_signs;
+use crate::shared::yaml::yaml_mistakes;
 use beside::Played;
 use inventory::Inventory;
 use kraftlint_model::deployments::template_mistakes::{Slip, Slips};
@@ -356,7 +357,7 @@ fn is_playbook(reader: &Reader<'_>, file: FileId) -> bool {
 fn is_broken_playbook(tree: &Tree) -> bool {
     let mut lines = tree.source().lines().filter(|line| !line.trim_start().starts_with('#'));
     tree.documents().first().is_some_and(|root| tree.is_sequence(*root))
-        && yaml_slips::syntax_error(tree).is_some()
+        && yaml_mistakes::syntax_error(tree).is_some()
         && lines.any(|line| line.find("hosts:").is_some_and(|column| column <= 4))
 }
 
@@ -385,7 +386,7 @@ fn first_playbooks<'p>(repository: &mut Repository<'_, '_>, goal: Goal, all: &[&
         (
             is_for_later,
             !says(file, &["site", "main", "deploy", "install", "setup", "playbook"]),
-            !signs::says_kafka(file),
+            !kafka_signs::says_kafka(file),
             file.len(),
         )
     });
@@ -546,7 +547,7 @@ fn add_programs(
 
     for file in &programs.sources {
         // The settings of a server in it are still unread.
-        if signs::server_settings(reader.sources.file(*file).bytes()).is_none() {
+        if kafka_signs::server_settings(reader.sources.file(*file).bytes()).is_none() {
             applied.used.entry(*file).or_insert(PLAYS);
         }
     }

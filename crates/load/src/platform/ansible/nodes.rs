@@ -10,7 +10,9 @@ use super::{containers, units, written_ports};
 use crate::platform::machines::Machines;
 use crate::platform::{docker, docker_run};
 use crate::shared::prelude::*;
-use crate::shared::{commands, owner, signs, standalone, starts};
+use crate::shared::properties::{owner, standalone};
+use crate::shared::search::kafka_signs;
+use crate::shared::shell::{command_kinds, server_starts};
 use kraftlint_knowledge::kafka::mention;
 use kraftlint_knowledge::kafka::version::Named;
 use kraftlint_knowledge::script::{Edit, PossibleEdits};
@@ -45,7 +47,7 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
         reader.sources.add_name(&on_host(host, &file.path), rendered);
     }
     for (file, filled) in files().filter(|(file, _)| !by_name::is_env_file(&file.path)) {
-        if signs::lines(filled.text.as_str().as_bytes()).any(|line| line.text == "services:") {
+        if kafka_signs::lines(filled.text.as_str().as_bytes()).any(|line| line.text == "services:") {
             if let Some((project, profiles)) = of_compose(reader, host, file, filled) {
                 found.select_profiles(&project, profiles);
                 projects.push((Platform::Compose, project));
@@ -119,7 +121,7 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
             Some(stem).filter(is_unique).unwrap_or_else(|| path::file_name(path::parent(&server.file.path)));
         let (mut node, parsed) = node(reader, host, (servers.len() > 1).then_some(own), &server.text);
         node.mark_edited_unknown(&PossibleEdits::about_path(&server.file.path, &edits));
-        starts::change(
+        server_starts::change(
             &mut node,
             &Vec::from_iter(started.iter().filter(|start| names(start.config.as_ref(), server))),
         );
@@ -144,10 +146,12 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
 
 /// The JAAS file with which a unit or a script starts its server.
 fn jaas_file(reader: &Reader<'_>, start: Option<&Script>, files: &[Finished<'_>]) -> Option<JaasFile> {
-    let file = match (start.and_then(commands::jaas), files) {
+    let file = match (start.and_then(command_kinds::jaas), files) {
         (Some(path), _) => files.iter().find(|one| one.file.path == path)?,
         // An env file or the unit of a package may name it.
-        (None, [only]) if reader.options.is_compared && start.is_none_or(starts::reads_variables) => only,
+        (None, [only]) if reader.options.is_compared && start.is_none_or(server_starts::reads_variables) => {
+            only
+        }
         (None, _) => return None,
     };
     JaasFile::rendered(file.text.clone())
@@ -308,7 +312,7 @@ fn add_format(node: &mut Node, scripts: &[(Script, Chance)], is_own: impl Fn(Opt
             formats.push(format);
         }
     }
-    node.cluster_ids.extend(formats.iter().filter_map(commands::cluster_id).take(1));
+    node.cluster_ids.extend(formats.iter().filter_map(command_kinds::cluster_id).take(1));
     node.formats = if formats.len() == 1 { formats } else { Vec::new() };
 }
 

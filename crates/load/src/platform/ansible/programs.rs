@@ -5,11 +5,11 @@ use super::repository::{CLIENT_SIGNS, TOOL_SIGNS};
 use super::setup::{Setup, ToolTask, Written};
 use super::units;
 use crate::platform::machines::Machines;
-use crate::shared::owner::{self, Owner};
+use crate::shared::files::reader::has_any;
+use crate::shared::files::rendered::{ClientFile, HostScript};
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
-use crate::shared::rendered::{ClientFile, HostScript};
-use crate::shared::signs;
+use crate::shared::properties::owner::{self, Owner};
+use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_model::Host;
 use kraftlint_reading::compose::Problem;
@@ -119,7 +119,7 @@ impl Programs {
             files: HashMap::default(),
         };
         self.found.rendered.scripts.push(script);
-        let has_server = signs::server_settings(text.as_str().as_bytes()).is_some();
+        let has_server = kafka_signs::server_settings(text.as_str().as_bytes()).is_some();
         self.found.used_up.extend((file.is_template && !has_server).then_some(file.template));
     }
 
@@ -151,9 +151,9 @@ impl Programs {
 
     fn name_unread(&mut self, reader: &mut Reader<'_>, file: &Written) {
         let text = reader.sources.file(file.template).bytes();
-        let sign = signs::lines(text).find(|line| has_any(line.text.as_bytes(), &CLIENT_SIGNS));
+        let sign = kafka_signs::lines(text).find(|line| has_any(line.text.as_bytes(), &CLIENT_SIGNS));
         if let Some(line) = sign
-            && signs::server_settings(text).is_none()
+            && kafka_signs::server_settings(text).is_none()
             && self.seen.insert((file.template, String::new()))
         {
             let key = line.pair().map_or(line.text, |(key, _)| key);
@@ -225,14 +225,15 @@ fn client_text(path: &str, filled: &Filled, edits: &[Traced]) -> Option<Traced> 
         return None;
     }
     let has_name = ends_with_any(path, &by_name::PLAIN_SETTINGS);
-    let is_plain = || signs::lines(filled.text.as_str().as_bytes()).all(|line| !line.text.ends_with('{'));
+    let is_plain =
+        || kafka_signs::lines(filled.text.as_str().as_bytes()).all(|line| !line.text.ends_with('{'));
     let is_edited = |key: &str| edits.iter().any(|edit| edit.as_str().replace('\\', "").contains(key));
     (has_name && is_plain()).then(|| certain_text(filled, &parsed, is_edited))
 }
 
 fn shared_lines(text: &str) -> String {
     let mut shared = String::new();
-    for line in signs::lines(text.as_bytes()) {
+    for line in kafka_signs::lines(text.as_bytes()) {
         if !line.pair().is_some_and(|(key, _)| has_any(key.as_bytes(), &OF_ONE_COPY)) {
             shared.extend([line.text, "\n"]);
         }
@@ -242,7 +243,7 @@ fn shared_lines(text: &str) -> String {
 
 /// Do its addresses mean the same in every inventory?
 fn names_its_cluster(text: &str) -> bool {
-    let mut pairs = signs::lines(text.as_bytes()).filter_map(|line| line.pair());
+    let mut pairs = kafka_signs::lines(text.as_bytes()).filter_map(|line| line.pair());
     pairs.any(|(key, value)| {
         names_servers(key) && !value.has_hole() && (value.contains('.') || value.starts_with("localhost"))
     })

@@ -3,7 +3,7 @@
 use super::marks::leaves;
 use super::run::{Context, Hosts, Run};
 use super::task::{Chance, Module, Task};
-use crate::shared::delivery::{Delivery, Item};
+use crate::shared::files::ansible_delivery::{Delivery, Item};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::harm;
 use kraftlint_model::diff::node_inputs::Takes;

@@ -6,9 +6,9 @@ use std::rc::Rc;
 use super::config::Config;
 use super::data;
 use super::variables::Layer;
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
 use kraftlint_model::deployments::template_mistakes::Slip;
 use kraftlint_reading::budget::Limit;
 use kraftlint_reading::jinja::Value;
@@ -215,7 +215,9 @@ impl<'r, 'a> Repository<'r, 'a> {
             let counts = |line: &&str| {
                 above == folder || line.contains(path::file_name(folder)) || data::is_vault(line)
             };
-            found.extend(signs::lines(text.bytes()).map(|line| line.text).filter(counts).map(str::to_owned));
+            found.extend(
+                kafka_signs::lines(text.bytes()).map(|line| line.text).filter(counts).map(str::to_owned),
+            );
         }
 
         // A checkout that has some of the ignored files is the one in which Ansible runs.
@@ -297,7 +299,8 @@ impl<'r, 'a> Repository<'r, 'a> {
                 continue;
             }
 
-            let words = signs::lines(text.bytes()).flat_map(|line| line.text.split_inclusive(is_between));
+            let words =
+                kafka_signs::lines(text.bytes()).flat_map(|line| line.text.split_inclusive(is_between));
             let used = words.filter(|word| !word.ends_with([':', '=']));
             found.extend(used.map(|word| word.trim_end_matches(is_between).to_owned()));
         }
@@ -332,7 +335,7 @@ impl<'r, 'a> Repository<'r, 'a> {
                     Value::Unknown
                         if !file.contains("templates/") && !text.starts_with(b"$ANSIBLE_VAULT") =>
                     {
-                        let words = signs::lines(text).flat_map(|line| line.text.split(AROUND_NAMES));
+                        let words = kafka_signs::lines(text).flat_map(|line| line.text.split(AROUND_NAMES));
                         roles.extend(words.filter(|word| !word.is_empty()).map(str::to_owned));
                         files.clone_from(&roles);
                     }
@@ -394,12 +397,14 @@ impl<'r, 'a> Repository<'r, 'a> {
 /// Does a file have the settings of a server, or a place for variables with them?
 pub(super) fn may_configure_server(file: &str, text: &[u8]) -> bool {
     let name = path::file_name(file);
-    let starts_containers =
-        || signs::lines(text).any(|line| line.text == "services:" || line.text.ends_with("_container:"));
+    let starts_containers = || {
+        kafka_signs::lines(text).any(|line| line.text == "services:" || line.text.ends_with("_container:"))
+    };
     name.contains(".properties") && contains_any(name, &["server", "broker", "controller", "kafka", "kraft"])
-        || signs::server_settings(text).is_some()
+        || kafka_signs::server_settings(text).is_some()
         || starts_containers()
-            && signs::lines(text).any(|line| line.text.contains("image") && signs::says_kafka(line.text))
+            && kafka_signs::lines(text)
+                .any(|line| line.text.contains("image") && kafka_signs::says_kafka(line.text))
 }
 
 fn fact_modules(reader: &Reader<'_>, paths: &[String]) -> HashSet<String> {

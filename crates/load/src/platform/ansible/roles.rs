@@ -4,7 +4,7 @@ use super::followed;
 use super::repository::{MAX_DEPTH, Repository, TOO_DEEP};
 use super::variables::Layer;
 use crate::shared::prelude::*;
-use crate::shared::signs::says_kafka;
+use crate::shared::search::kafka_signs::says_kafka;
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::jinja::Value;
 

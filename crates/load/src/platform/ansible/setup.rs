@@ -1,7 +1,7 @@
 //! What the tasks of a playbook do to one host, as far as it concerns Kafka.
 
 use super::task::Chance;
-use crate::shared::delivery::Delivery;
+use crate::shared::files::ansible_delivery::Delivery;
 use crate::shared::firewall::changes::Step;
 use crate::shared::prelude::*;
 use kraftlint_model::diff::ansible_handlers::Outcome;

@@ -3,7 +3,7 @@
 use super::beside::Played;
 use super::setup::Written;
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
 use kraftlint_model::{Form, Unread};
 
 pub(super) fn find(sources: &Sources, results: &[Played]) -> Option<Unread> {
@@ -19,5 +19,7 @@ pub(super) fn find(sources: &Sources, results: &[Played]) -> Option<Unread> {
 /// Its lines are unknown, so only its path tells.
 fn is_for_server(file: &Written) -> bool {
     let stem = path::file_name(&file.path).strip_suffix(".properties");
-    stem.is_some_and(|stem| matches!(stem, "server" | "broker" | "controller") || signs::says_kafka(stem))
+    stem.is_some_and(|stem| {
+        matches!(stem, "server" | "broker" | "controller") || kafka_signs::says_kafka(stem)
+    })
 }

@@ -10,7 +10,7 @@ use super::repository::{Goal, Repository};
 use super::setup::Setup;
 use crate::platform::machines::Machines;
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::jinja::{Traced, Value};
 use kraftlint_reading::text::HOLE;
@@ -50,7 +50,7 @@ pub(super) fn expected(reader: &Reader<'_>) -> Option<Unlisted> {
         if memchr::memmem::find(content.bytes(), b"{{").is_none() {
             continue;
         }
-        for line in signs::lines(content.bytes()) {
+        for line in kafka_signs::lines(content.bytes()) {
             let expression = value_of(line.text, &ID_KEYS).and_then(|value| value.split_once("{{"));
             expected.id_variables.extend(expression.and_then(|(_, rest)| first_word(rest)));
             let groups = line.text.split("groups").skip(1).filter(|rest| rest.starts_with(['.', '[']));
@@ -138,7 +138,8 @@ fn is_for_several(setup: &Setup) -> bool {
     let commands = setup.commands.iter().map(|command| command.line.clone());
 
     files.chain(tasks).chain(commands).any(|text| {
-        let code = Vec::from_iter(signs::lines(text.as_str().as_bytes()).map(|line| line.text)).join("\n");
+        let code =
+            Vec::from_iter(kafka_signs::lines(text.as_str().as_bytes()).map(|line| line.text)).join("\n");
         let value = |keys| value_of(&code, keys)?.split(['"', '\'', '\n']).next();
         value(&ID_KEYS).is_some_and(|id| id.contains(HOLE))
             && value(&QUORUMS)

@@ -1,7 +1,7 @@
 //! Finds the Dockerfile of an image that no file builds. It fits if it copies the property files that the containers start Kafka with.
 
 use super::recipes;
-use crate::shared::dockerfiles;
+use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image;
 use kraftlint_knowledge::image::reference::Reference;

@@ -6,9 +6,9 @@ mod by_hand;
 mod recipes;
 
 use crate::options::Local;
-use crate::shared::dockerfiles;
+use crate::shared::files::reader::has_any;
+use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
 use kraftlint_knowledge::image;
 use kraftlint_knowledge::image::reference::{Reference, has_repository};
 use kraftlint_knowledge::kafka::mention;

@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use crate::platform::kubernetes::commands::Call;
 use crate::shared::prelude::*;
-use crate::shared::resolved::{self, Folder, ResolvedCommand, is_on_host};
-use crate::shared::routines::{self, Routine, Step};
-use crate::shared::value::Value;
+use crate::shared::shell::resolved::{self, Folder, ResolvedCommand, is_on_host};
+use crate::shared::shell::routines::{self, Routine, Step};
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::image::dockerfile;
 use kraftlint_reading::compose::Build;
 use kraftlint_reading::source::is_makefile;

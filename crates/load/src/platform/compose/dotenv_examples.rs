@@ -2,7 +2,7 @@
 
 use super::example_values::is_left_to_fill_in;
 use super::host_identities::{Host, is_host, shared_identities};
-use crate::shared::examples::{example_of, lacks_env_file};
+use crate::shared::files::examples::{example_of, lacks_env_file};
 use crate::shared::prelude::*;
 use kraftlint_model::{DeploymentRef, Loaded};
 use kraftlint_reading::compose::DotenvExample;

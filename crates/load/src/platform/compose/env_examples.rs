@@ -2,8 +2,8 @@
 
 use super::example_values::without_placeholders;
 use super::nodes;
-use crate::shared::assumed::Provisional;
-use crate::shared::examples::example_of;
+use crate::shared::files::assumed::Provisional;
+use crate::shared::files::examples::example_of;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::variable::is_for_image;
 use kraftlint_model::DeploymentRef;

@@ -1,7 +1,7 @@
 //! A service that another file extends is usually a template. But `node5.yml` may also extend the running broker of `node4.yml`.
 
-use crate::shared::identity::{Key, addresses};
 use crate::shared::prelude::*;
+use crate::shared::properties::identity_keys::{Key, addresses};
 use kraftlint_reading::compose::{Project, Service};
 
 /// A service is not a template if it has the voters of a running one, and a machine of its own.

@@ -1,7 +1,7 @@
 //! Finds the node ids and addresses that are the same in the examples of all hosts. Each host is to fill in its own.
 
 use super::nodes;
-use crate::shared::examples::variable_at_start;
+use crate::shared::files::examples::variable_at_start;
 use crate::shared::prelude::*;
 use kraftlint_model::{DeploymentRef, Loaded};
 

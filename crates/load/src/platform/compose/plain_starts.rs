@@ -1,9 +1,9 @@
-//! The start that no command shows: a project with the [plain values](crate::shared::plain_values) that each known start replaces.
+//! The start that no command shows: a project with the [plain values](crate::shared::compose::plain_values) that each known start replaces.
 //!
 //! People may well type `docker compose up` themselves. So it becomes a further stage, if the caller asks for that.
 
 use super::{Started, hosts, nodes, stages};
-use crate::shared::plain_values::{self, CallIndex, KnownStarts, Source};
+use crate::shared::compose::plain_values::{self, CallIndex, KnownStarts, Source};
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
 use kraftlint_model::compose::stage::{ReplacedValues, Stage, StageKind};

@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use super::targets::Target;
 use crate::shared::prelude::*;
-use crate::shared::{commands, owner, standalone, starts};
+use crate::shared::properties::{owner, standalone};
+use crate::shared::shell::{command_kinds, server_starts};
 use kraftlint_knowledge::script::PossibleEdits;
 use kraftlint_reading::interpolate::{Unset, Value, interpolate};
 use kraftlint_reading::{dotenv, properties};
@@ -55,12 +56,12 @@ pub(super) fn node(
             |file| file.as_str().ends_with(".properties"),
             &edits,
         ));
-        starts::change(&mut node, &Vec::from_iter(&script.server_starts()));
-        let id = script.formats().iter().find_map(commands::cluster_id);
+        server_starts::change(&mut node, &Vec::from_iter(&script.server_starts()));
+        let id = script.formats().iter().find_map(command_kinds::cluster_id);
         let name = id
-            .and_then(|id| commands::id_variable(&reader.sources, &id))
+            .and_then(|id| command_kinds::id_variable(&reader.sources, &id))
             .filter(|name| !script.may_assign(name));
-        node.cluster_ids.extend(name.and_then(|name| commands::id_with_value(variables.get(&name)?)));
+        node.cluster_ids.extend(name.and_then(|name| command_kinds::id_with_value(variables.get(&name)?)));
     }
     Some((node, Arc::new(parsed)))
 }

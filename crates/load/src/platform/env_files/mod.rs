@@ -13,7 +13,7 @@ use super::compose::Started;
 use super::machines::Machines;
 use super::{copies, docker};
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
 use kraftlint_model::Platform;
 use kraftlint_reading::budget::{Budget, Limit, beyond};
 use kraftlint_reading::compose::{self, Problem, Project, Starts};
@@ -220,7 +220,7 @@ fn env_files(reader: &Reader<'_>, projects: &[Started]) -> Vec<EnvFile> {
         }
 
         let content = reader.content(&path).ok()?;
-        let names = signs::lines(content.bytes())
+        let names = kafka_signs::lines(content.bytes())
             .filter_map(|line| Some(line.pair()?.0.trim_start_matches("export ").to_owned()));
         Some(EnvFile { names: names.collect(), path })
     };

@@ -2,7 +2,7 @@
 
 use super::targets::{Target, Template};
 use crate::platform::compose::{Started, word_for};
-use crate::shared::examples::as_dotenv_example;
+use crate::shared::files::examples::as_dotenv_example;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::variable::has_prefix;
 use kraftlint_model::Host;

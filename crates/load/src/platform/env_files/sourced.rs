@@ -3,7 +3,7 @@
 use super::targets::EnvFile;
 use crate::platform::compose::Started;
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
 use kraftlint_reading::compose::{self, Project};
 use kraftlint_reading::dotenv;
 
@@ -27,7 +27,7 @@ pub(super) fn env_files(
         if !is_near || by_name::is_sample(path) {
             continue;
         }
-        let lines = signs::lines(reader.sources.file(*file).bytes());
+        let lines = kafka_signs::lines(reader.sources.file(*file).bytes());
         let lines = lines
             .filter(|line| !dotenv::changes_no_variable(line.text.as_bytes()) || line.text.contains('>'));
         let names: Option<Vec<String>> = lines.map(assigned).collect();
@@ -37,7 +37,7 @@ pub(super) fn env_files(
 }
 
 /// The variable that a line sets, if it means the same in an env file.
-fn assigned(line: signs::Line<'_>) -> Option<String> {
+fn assigned(line: kafka_signs::Line<'_>) -> Option<String> {
     let (name, value) = line.text.trim_start_matches("export ").split_once('=')?;
     let is_name = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
     let is_one_word = !value.contains(' ') || value.starts_with(['"', '\'']);
@@ -69,7 +69,8 @@ pub(super) fn compose_templates(
         }
 
         let Ok(file) = reader.open(&name) else { continue };
-        let is_compose = signs::lines(reader.sources.file(file).bytes()).any(|line| line.text == "services:");
+        let is_compose =
+            kafka_signs::lines(reader.sources.file(file).bytes()).any(|line| line.text == "services:");
         if is_compose && !known.contains(&file) {
             let (options, folder) = (reader.options.compose, path::parent(&name));
             found.push(compose::project(reader.files, &mut reader.sources, options, folder, &[file], &[]));

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::image::variable::has_prefix;
 use kraftlint_model::Host;
 
@@ -42,7 +42,7 @@ impl Template {
         let file = *files.first()?;
         let mut template =
             Template { file, name: sources.name(file).to_owned(), of_id, of_server, lacks_env_file };
-        for line in files.iter().flat_map(|file| signs::lines(sources.file(*file).bytes())) {
+        for line in files.iter().flat_map(|file| kafka_signs::lines(sources.file(*file).bytes())) {
             // `- KAFKA_NODE_ID` passes on the variable with that name.
             let passed =
                 Some(line.text.trim_matches(['-', ' ', ':'])).filter(|name| has_prefix(name) && is_id(name));

@@ -1,6 +1,6 @@
 //! What an Application of Argo CD deploys.
 
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 
 /// Its sources. With `sources`, Argo CD ignores `source` (its user guide, "Multiple Sources for an Application").
 pub(super) fn sources(application: &Value) -> &[Value] {

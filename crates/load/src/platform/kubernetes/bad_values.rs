@@ -8,7 +8,7 @@ use super::substitution::is_plain;
 use super::workload::Workload;
 use super::{ordinals, updates, validation};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::schema::Type;
 use kraftlint_model::kubernetes::updates::{BadValue, Fault};
 use kraftlint_reading::size::Units;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::dependencies;
 use crate::shared::prelude::*;
-use crate::shared::signs::{self, names_server};
+use crate::shared::search::kafka_signs::{self, names_server};
 use kraftlint_reading::source::render::Release;
 
 /// A folder with a `Chart.yaml`.
@@ -130,7 +130,7 @@ impl Charts {
 
 /// A chart deploys Kafka if its name, that of a dependency, or one of its parts says so.
 fn sign(reader: &Reader<'_>, chart: &Chart) -> Option<Span> {
-    let lines = || signs::lines(reader.sources.file(chart.file).bytes());
+    let lines = || kafka_signs::lines(reader.sources.file(chart.file).bytes());
     let names = || {
         lines()
             .filter_map(|line| Some((line, line.pair().filter(|pair| matches!(pair.0, "name" | "alias"))?.1)))
@@ -160,14 +160,14 @@ pub(crate) fn deploy_kafka(reader: &Reader<'_>, files: &[FileId]) -> bool {
     let has_set = files.iter().any(|file| reader.says(*file, &["StatefulSet"]));
     files.iter().any(|file| {
         let is_server = |(key, value): (&str, &str)| match key {
-            "kind" => signs::OPERATOR_KINDS.contains(&value),
+            "kind" => kafka_signs::OPERATOR_KINDS.contains(&value),
             "image" | "repository" => has_set && names_server(value),
             "name" => reader.sources.name(*file).ends_with("requirements.yaml") && names_server(value),
             _ => false,
         };
         let text = reader.sources.file(*file).bytes();
-        signs::server_settings(text).is_some()
-            || (signs::may_name_server(text)
-                && signs::lines(text).filter_map(|line| line.pair()).any(is_server))
+        kafka_signs::server_settings(text).is_some()
+            || (kafka_signs::may_name_server(text)
+                && kafka_signs::lines(text).filter_map(|line| line.pair()).any(is_server))
     })
 }

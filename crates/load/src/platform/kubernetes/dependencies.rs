@@ -2,7 +2,7 @@
 
 use super::installs::{Chart, tree};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 
 /// The entries of `dependencies` for the chart in `folder`. Old charts have them in a file of their own.
 pub(super) fn of(reader: &Reader<'_>, folder: &str) -> Vec<Value> {

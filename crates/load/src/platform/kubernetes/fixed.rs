@@ -5,7 +5,7 @@ use super::objects::Object;
 use super::substitution::is_plain;
 use super::workload::Workload;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_model::{ClaimTemplate, Field, FixedSpec, ObjectName, PoolStorage, PoolVolume};
 
 pub(super) fn name_of(group: &Group<'_>, object: &Object) -> ObjectName {

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use super::objects::{Object, Objects, is_kustomization};
 use crate::shared::prelude::*;
-use crate::shared::{signs, yaml_slips};
+use crate::shared::search::kafka_signs;
+use crate::shared::yaml::yaml_mistakes;
 use kraftlint_knowledge::spelling;
 use kraftlint_model::deployments::template_mistakes::{NameKind, Slip, Slips};
 
@@ -26,13 +27,15 @@ pub(crate) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> Sli
     let mut all = Vec::new();
     for file in leading_to_nodes(reader, model, objects) {
         let tree = reader.yaml(file);
-        match yaml_slips::invalid_byte(&reader.sources, file).or_else(|| yaml_slips::syntax_error(&tree)) {
+        match yaml_mistakes::invalid_byte(&reader.sources, file)
+            .or_else(|| yaml_mistakes::syntax_error(&tree))
+        {
             // Another program fills it in first.
-            Some(_) if signs::lines(tree.source().as_bytes()).any(|line| has_tag(line.text)) => {}
+            Some(_) if kafka_signs::lines(tree.source().as_bytes()).any(|line| has_tag(line.text)) => {}
             Some(slip) if model.unread.iter().any(|told| told.span == slip.span) => {}
             Some(slip) => all.push(slip),
             None => {
-                all.extend(yaml_slips::repeated_keys(&tree));
+                all.extend(yaml_mistakes::repeated_keys(&tree));
                 all.extend(objects.of(file).iter().flat_map(misspelt));
             }
         }
@@ -49,7 +52,7 @@ fn leading_to_nodes(reader: &Reader<'_>, model: &Model, objects: &Objects) -> BT
     let sources = &reader.sources;
     let mut named_by: HashMap<String, Vec<FileId>> = HashMap::default();
     for file in objects.all.iter().map(Object::file).filter(|file| is_kustomization(sources.name(*file))) {
-        let lines = signs::lines(sources.file(file).bytes());
+        let lines = kafka_signs::lines(sources.file(file).bytes());
         for word in lines.flat_map(|line| line.text.split([' ', '\t', ',', '[', ']', '"', '\''])) {
             named_by.entry(path::join(path::parent(sources.name(file)), word)).or_default().push(file);
         }

@@ -4,7 +4,7 @@
 
 use super::groups::Group;
 use super::objects::Object;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::kubernetes::POD_LABELS;
 use kraftlint_model::{NetworkPolicy, Peer, Rule};
 

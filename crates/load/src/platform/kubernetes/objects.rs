@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::bitnami_chart::Version;
 use kraftlint_model::kubernetes::applied::Deployer;
 use kraftlint_reading::parallel;

@@ -1,6 +1,6 @@
 //! What a patch cannot change.
 
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 
 /// The parts of Strimzi's resource `Kafka` that are for other pods.
 const FOR_OTHER_PODS: [&str; 3] =

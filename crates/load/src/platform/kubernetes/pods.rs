@@ -6,7 +6,7 @@ use super::services::Services;
 use super::workload::{self, Workload};
 use super::{fixed, ordinals, service_links, substitution, variables, volumes};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_model::storage::mounts::provider;
 use kraftlint_model::{Action, Phase, Pod, PodCommand, Probe, StatefulSet};
 

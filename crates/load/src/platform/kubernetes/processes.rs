@@ -9,7 +9,7 @@ use super::workload::{self, Workload, is_kafka};
 use super::{bitnami, ordinals, variables, volumes};
 use crate::platform::copies;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::certificate;
 use kraftlint_knowledge::image::reference::Reference;
 use kraftlint_knowledge::image::scripts::{may_read_from, only_leads_to_entrypoint};

@@ -2,7 +2,7 @@
 
 use super::objects::Object;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 
 /// The keys whose entries are settings.
 const MAPPINGS: [&str; 3] = ["data", "stringData", "config"];

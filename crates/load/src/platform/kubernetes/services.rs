@@ -8,7 +8,7 @@ use super::objects::Object;
 use super::ordinals;
 use super::substitution::{self, is_plain};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::kubernetes::POD_LABELS;
 use kraftlint_model::{Endpoint, EndpointKind, Instance, Service, ServicePort};
 

@@ -8,7 +8,7 @@ use super::ordinals;
 use super::services::Services;
 use super::workload::Workload;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::kubernetes::decoded;
 use kraftlint_model::Field;
 use kraftlint_model::kubernetes::updates::{FixedObject, Updates};

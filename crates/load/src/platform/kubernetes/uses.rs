@@ -7,7 +7,7 @@ use super::objects::Object;
 use super::operators::kinds;
 use super::workload::is_kafka;
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
 
 /// All texts in the objects that make the nodes of a group. Among them are their labels, and the names of
 /// what they refer to.
@@ -41,7 +41,8 @@ fn runs_kafka(group: &Group<'_>, object: &Object) -> bool {
 pub(super) fn may_be_for_nodes(file: &[u8]) -> bool {
     const SIGNS: [&str; 5] =
         ["kafka.strimzi.io/", "platform.confluent.io/", "process.roles", "PROCESS_ROLES", "_LISTENERS"];
-    let is_server =
-        |(key, value): (&str, &str)| (key.ends_with("image") || key == "app") && signs::names_server(value);
-    signs::lines(file).any(|line| contains_any(line.text, &SIGNS) || line.pair().is_some_and(is_server))
+    let is_server = |(key, value): (&str, &str)| {
+        (key.ends_with("image") || key == "app") && kafka_signs::names_server(value)
+    };
+    kafka_signs::lines(file).any(|line| contains_any(line.text, &SIGNS) || line.pair().is_some_and(is_server))
 }

@@ -6,7 +6,7 @@ use super::objects::Object;
 use super::substitution::is_plain;
 use super::uses::Uses;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::schema::{self, Demand, Field, Type};
 use kraftlint_knowledge::{field_names, spelling};
 use kraftlint_model::{Flaw, InvalidField, InvalidObject};

@@ -4,8 +4,8 @@ use super::groups::Group;
 use super::substitution::{self, is_plain};
 use super::workload::{self, Workload, has_kafka_image};
 use crate::shared::prelude::*;
-use crate::shared::references::{self, without_references};
-use crate::shared::value::Value;
+use crate::shared::search::variable_references::{self, without_references};
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::kubernetes::{self, POD_INDEX_LABEL, POD_NAME_LABEL};
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_knowledge::secret::is_secret_key;
@@ -36,7 +36,7 @@ pub(super) fn environment<'m>(
             if is_secret_key(name.as_str()) { None } else { shown(variable) }
         };
         // A template fills in its parts, and other programs than Kafka replace `${NAME}` themselves.
-        let value = jinja::with_holes(&references::expanded(&value, earlier));
+        let value = jinja::with_holes(&variable_references::expanded(&value, earlier));
         let value = Some(if is_kafka { value } else { without_references(&value, "${", "}") });
         if let Some(former) =
             places.insert(name.as_str().to_owned(), out.len()).and_then(|at| out.get_mut(at))
@@ -99,7 +99,7 @@ fn substitute(workload: &Workload<'_>, variables: &mut [Variable]) {
 
 /// A word of `command` or `args`, with the values of these variables in place of `$(NAME)`.
 pub(super) fn in_word(word: &Text, environment: &[Variable], is_all: bool) -> Text {
-    references::in_command(word, |name| {
+    variable_references::in_command(word, |name| {
         if let Some(variable) = environment.iter().find(|variable| variable.name.as_str() == name) {
             return Some(shown(variable));
         }

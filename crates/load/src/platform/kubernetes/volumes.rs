@@ -4,7 +4,7 @@ use super::fixed;
 use super::substitution;
 use super::workload::{self, Workload};
 use crate::shared::prelude::*;
-use crate::shared::value::{MISSING, Value};
+use crate::shared::yaml::value::{MISSING, Value};
 use kraftlint_knowledge::kubernetes::decoded;
 use kraftlint_model::{Backing, PodVolume, VolumeClaim};
 use kraftlint_reading::container::MountKind;

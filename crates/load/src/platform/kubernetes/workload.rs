@@ -2,8 +2,8 @@
 
 use super::groups::Group;
 use super::objects::Object;
-use crate::shared::signs;
-use crate::shared::value::Value;
+use crate::shared::search::kafka_signs;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::image::{self, Facts};
 use kraftlint_knowledge::neighbour;
 use kraftlint_knowledge::script::{self, Script};
@@ -71,7 +71,7 @@ fn looks_like_server(group: &Group<'_>, container: &Value) -> bool {
     if container.items("env").iter().any(|variable| is_roles(variable.str("name"))) {
         return neighbour::of_image(image).is_none();
     }
-    if signs::names_server(image) || starts_server(container) {
+    if kafka_signs::names_server(image) || starts_server(container) {
         return true;
     }
 
@@ -79,7 +79,7 @@ fn looks_like_server(group: &Group<'_>, container: &Value) -> bool {
     let name = container.str("name");
     let maps = container.items("envFrom").iter().map(|entry| entry.str("configMapRef.name"));
     let mut variables = maps.filter_map(|map| group.data("ConfigMap", map)).flatten();
-    (signs::names_server(name) || matches!(name, "broker" | "controller"))
+    (kafka_signs::names_server(name) || matches!(name, "broker" | "controller"))
         && variables.any(|(key, _)| is_roles(key.as_str()))
 }
 

@@ -1,6 +1,6 @@
 //! Finds the project that each `docker compose up` and `down` is for.
 
-use crate::shared::compose_calls::{ComposeCall, path_in};
+use crate::shared::compose::compose_calls::{ComposeCall, path_in};
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
 use kraftlint_model::compose::launch::StartOptions;

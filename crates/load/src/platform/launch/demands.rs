@@ -1,7 +1,7 @@
 //! Finds the variables that a script demands from its caller, such as the variables of a CI system.
 
 use crate::shared::prelude::*;
-use crate::shared::references::is_in_name;
+use crate::shared::search::variable_references::is_in_name;
 
 /// Returns the variables that `script` checks for a value, but never sets.
 pub(super) fn demanded_variables(script: &str) -> Vec<String> {

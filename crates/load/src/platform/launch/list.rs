@@ -1,13 +1,13 @@
-//! Makes the [list of calls](crate::shared::compose_calls), before any project is known.
+//! Makes the [list of calls](crate::shared::compose::compose_calls), before any project is known.
 
 use super::demands::demanded_variables;
-use crate::shared::compose_calls::{ComposeCall, RoutineCalls};
-use crate::shared::dotenv_loaders::DotenvLoaders;
+use crate::shared::compose::compose_calls::{ComposeCall, RoutineCalls};
+use crate::shared::compose::dotenv_loaders::DotenvLoaders;
 use crate::shared::prelude::*;
-use crate::shared::resolved::inherited::Surroundings;
-use crate::shared::resolved::make::MakeExports;
-use crate::shared::resolved::variables::{Loader, Value};
-use crate::shared::routines::Routine;
+use crate::shared::shell::resolved::inherited::Surroundings;
+use crate::shared::shell::resolved::make::MakeExports;
+use crate::shared::shell::resolved::variables::{Loader, Value};
+use crate::shared::shell::routines::Routine;
 use kraftlint_reading::budget::{Budget, beyond};
 use kraftlint_reading::compose;
 use kraftlint_reading::source::is_makefile;

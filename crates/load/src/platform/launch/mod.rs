@@ -13,7 +13,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use crate::shared::routines::Routine;
+use crate::shared::shell::routines::Routine;
 use calls::{Call, Verb};
 use kraftlint_model::compose::launch::{Disks, Launch, Start, StartOptions};
 use kraftlint_model::files::note::FileNote;

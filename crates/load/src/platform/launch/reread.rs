@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::platform::{compose, docker};
 use crate::shared::prelude::*;
-use crate::shared::routines::PROJECT_NAME;
+use crate::shared::shell::routines::PROJECT_NAME;
 use kraftlint_model::Platform;
 use kraftlint_model::compose::launch::{Disks, StartOptions};
 use kraftlint_reading::compose::Start;

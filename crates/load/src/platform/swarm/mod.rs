@@ -4,10 +4,10 @@ mod named_files;
 mod rendered;
 mod services;
 
-use crate::shared::compose_calls::{ComposeCall, RoutineCalls};
+use crate::shared::compose::compose_calls::{ComposeCall, RoutineCalls};
+use crate::shared::compose::{known_starts, plain_values};
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
-use crate::shared::{known_starts, plain_values};
 use kraftlint_model::compose::launch::StackDeploy;
 use kraftlint_model::{DeploymentRef, Platform};
 use kraftlint_reading::compose::{self, Basis, ComposeOnly, Creates, Feature, Start};

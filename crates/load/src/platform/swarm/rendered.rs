@@ -1,7 +1,7 @@
 //! Finds the projects whose files go through another program, such as `docker compose config`, before `docker stack deploy` gets them.
 
 use super::named_files::{existing_paths, projects_with_files, words_in};
-use crate::shared::compose_calls::{ComposeCall, RoutineCalls};
+use crate::shared::compose::compose_calls::{ComposeCall, RoutineCalls};
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
 use kraftlint_reading::text::Holes as _;

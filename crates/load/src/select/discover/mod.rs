@@ -6,9 +6,9 @@ pub(crate) mod deletions;
 pub(crate) mod reports;
 pub(crate) mod unusual_names;
 
-use crate::shared::dockerfiles::is_dockerfile;
+use crate::shared::files::reader::has_any;
+use crate::shared::image::dockerfiles::is_dockerfile;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
 use kraftlint_reading::compose::Problem;
 use kraftlint_reading::source::{
     Content, ReadError, is_cloud_config, is_user_data, may_be_tracked, role_of_named,

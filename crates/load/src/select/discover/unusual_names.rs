@@ -1,9 +1,10 @@
 //! The files of servers, producers and topics under other names than `*.properties` and `*.yml`: `kafka1.conf`, `server.properties.2`, `compose.yml.oslo`.
 
-use crate::shared::owner::Owner;
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
-use crate::shared::{owner, signs};
+use crate::shared::properties::owner;
+use crate::shared::properties::owner::Owner;
+use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_reading::compose::Problem;
 use kraftlint_reading::properties;
@@ -34,13 +35,13 @@ pub(super) fn role(path: &str, content: &Content) -> Option<Role> {
     if has_size_limit(path, content) {
         return Some(Role::Properties);
     }
-    if by_name::is_template(path) || !(has_any(text, &OF_NODE) || signs::has_id_variable(text)) {
+    if by_name::is_template(path) || !(has_any(text, &OF_NODE) || kafka_signs::has_id_variable(text)) {
         return None;
     }
 
     match role_of_named(path, text) {
         Role::Yaml if by_name::split_at_suffix(path).is_some() => {
-            signs::may_be_compose_with_node(text).then_some(Role::Yaml)
+            kafka_signs::may_be_compose_with_node(text).then_some(Role::Yaml)
         }
         Role::Properties => role_of_settings(path, &properties::parse_file(FileId(0), content)),
         _ => None,
@@ -56,10 +57,10 @@ fn has_size_limit(path: &str, content: &Content) -> bool {
 
     // Notes and logs have other lines, too.
     let file = properties::parse_file(FileId(0), content);
-    let is_setting = |line: signs::Line<'_>| {
+    let is_setting = |line: kafka_signs::Line<'_>| {
         line.text.contains('=') && !line.text.ends_with("= null") && !is_output_of_tool(line.text)
     };
-    signs::lines(content.bytes()).all(is_setting)
+    kafka_signs::lines(content.bytes()).all(is_setting)
         && matches!(owner::of(path, &file), Some(Owner::Topic | Owner::Client(_)))
 }
 

@@ -21,8 +21,8 @@ use super::servers::{Server, Verdict};
 use super::templates::find_templates;
 use super::unused::{Sign, Unused, find_unused, have_all_controllers};
 use super::{drafts, references, samples};
-use crate::shared::likeness;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node;
 use kraftlint_model::uncertainty::doubts;
 
 /// The group in which the files of a cluster that also runs in containers stay among themselves.
@@ -108,7 +108,7 @@ fn copies_at_same_address<'s>(
                 && !drafts::is_given_a_use(reader, file)
         };
         let Some(container) = container.filter(may_be_copy) else {
-            other_quorums.extend(likeness::coordinator(&file.node));
+            other_quorums.extend(same_node::coordinator(&file.node));
             continue;
         };
         if in_whole_project.is_none() && !file.is_declared && !path::is_below(&file.path, &container.folder) {
@@ -116,7 +116,7 @@ fn copies_at_same_address<'s>(
         }
         let cluster = (
             in_whole_project.and_then(Node::project),
-            likeness::coordinator(container).filter(|_| in_whole_project.is_none()),
+            same_node::coordinator(container).filter(|_| in_whole_project.is_none()),
         );
         by_cluster.add(cluster, (file, container));
     }
@@ -129,7 +129,7 @@ fn copies_at_same_address<'s>(
         }
         // With further files of its own quorum, it is for a real host of that name.
         let has_peers =
-            |file: &Server| likeness::coordinator(&file.node).is_some_and(|own| other_quorums.contains(own));
+            |file: &Server| same_node::coordinator(&file.node).is_some_and(|own| other_quorums.contains(own));
         let alone = copies.into_iter().filter(|(file, _)| !has_peers(file));
         verdicts.extend(alone.map(|(file, container)| (file, unused_copy(model, file, container))));
     }
@@ -198,7 +198,7 @@ fn second_clusters(
             _ => continue,
         };
         if !is_foreign(reader, projects, file, container) {
-            by_cluster.add((project, likeness::coordinator(container)), (file, container));
+            by_cluster.add((project, same_node::coordinator(container)), (file, container));
         }
     }
 
@@ -269,13 +269,13 @@ fn repeated_container<'m>(
     };
     let with_domain = || projects.with_id_in(project, node).filter(is_with_domain);
     let at_address = at_address.or_else(with_domain);
-    if at_address.is_some() || likeness::hosts(node).next().is_some() {
+    if at_address.is_some() || same_node::hosts(node).next().is_some() {
         return at_address;
     }
 
     let container = projects.with_id_in(project, node)?;
     let is_own_node = container.roles() != node.roles()
-        || likeness::have_own_places(node, container)
+        || same_node::have_own_places(node, container)
         || is_named_after_other_voter(file, |host| !project.has_name(host));
     (!is_own_node).then_some(container)
 }

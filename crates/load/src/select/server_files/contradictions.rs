@@ -2,8 +2,8 @@
 
 use super::servers::Server;
 use super::templates::is_named_like_example;
-use crate::shared::likeness;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
 use kraftlint_model::files::selection::Contradiction;
 use kraftlint_model::kafka::quorum;
@@ -41,10 +41,10 @@ pub(super) fn has_address_of(model: &Model, node: &Node, container: &Node) -> bo
     let is_name = |host: &str| names.iter().any(|name| name == host);
     let has_its_id = node.id().is_some() && node.id() == container.id();
 
-    likeness::hosts(node)
+    same_node::hosts(node)
         .any(|host| is_name(&host) || has_its_id && host.split('.').next().is_some_and(is_name))
-        || likeness::advertised(node).any(|own| {
-            !address::is_loopback(&own.0) && likeness::advertised(container).any(|other| other == own)
+        || same_node::advertised(node).any(|own| {
+            !address::is_loopback(&own.0) && same_node::advertised(container).any(|other| other == own)
         })
 }
 

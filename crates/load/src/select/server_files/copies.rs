@@ -3,9 +3,9 @@
 
 use super::servers::{self, Server, Servers, Suspicion, Verdict, is_at, missing_voters};
 use crate::select::discover::Found;
-use crate::shared::likeness;
-use crate::shared::owner::{self, Owner};
 use crate::shared::prelude::*;
+use crate::shared::properties::owner::{self, Owner};
+use crate::shared::properties::same_node;
 
 pub(super) fn decide(servers: &mut Servers) {
     // Until it is shown to run, a copy is no evidence for another one.
@@ -26,8 +26,8 @@ fn is_of_other_cluster(servers: &Servers, copy: &Server, original: &str) -> bool
     let path = path::child(copy.folder(), original);
     let Some(original) = servers.at(&path) else { return false };
     copy.node.quorum_spans_hosts()
-        && !likeness::share_quorum(&copy.node, &original.node)
-        && likeness::have_own_hosts(&copy.node, &original.node)
+        && !same_node::share_quorum(&copy.node, &original.node)
+        && same_node::have_own_hosts(&copy.node, &original.node)
 }
 
 fn by_name(original: &str) -> String {
@@ -73,7 +73,7 @@ impl<'s> Peers<'s> {
     fn of(servers: &'s Servers, copy: &Server) -> Peers<'s> {
         let voters = copy.node.quorum_addresses().map_or(0, |voters| voters.len());
         let is_peer = |other: &&Server| {
-            (other.runs() || other.is_named_like_copy()) && likeness::share_quorum(&copy.node, &other.node)
+            (other.runs() || other.is_named_like_copy()) && same_node::share_quorum(&copy.node, &other.node)
         };
 
         let mut peers = Peers::default();
@@ -103,10 +103,10 @@ fn controllers(files: &[&Server]) -> usize {
 fn repeats_neighbour(servers: &Servers, copy: &Server) -> bool {
     let mut twins =
         servers.below(path::parent(copy.folder())).filter(|other| other.runs() && other.has_id_of(copy));
-    likeness::coordinator(&copy.node).is_some()
+    same_node::coordinator(&copy.node).is_some()
         && twins.any(|twin| {
-            likeness::share_quorum(&copy.node, &twin.node)
-                && !likeness::have_own_places(&copy.node, &twin.node)
+            same_node::share_quorum(&copy.node, &twin.node)
+                && !same_node::have_own_places(&copy.node, &twin.node)
         })
 }
 
@@ -120,7 +120,7 @@ fn as_own_node(servers: &Servers, copy: &Server) -> Option<Verdict> {
     };
     let running = Peers::of(servers, copy).running;
     let missing = missing_voters(&running.first()?.node, &running);
-    let has_own_place = running.iter().all(|other| likeness::have_own_places(&copy.node, &other.node));
+    let has_own_place = running.iter().all(|other| same_node::have_own_places(&copy.node, &other.node));
 
     let has_id_of_voter = missing.iter().any(|voter| copy.is_voter(voter));
     let is_at_voter = has_own_place && missing.iter().any(|voter| is_at(&copy.node, voter));
@@ -134,7 +134,7 @@ fn as_own_node(servers: &Servers, copy: &Server) -> Option<Verdict> {
     }
 
     let has_own_id = !running.iter().any(|other| other.has_id_of(copy)) && !repeats_neighbour(servers, copy);
-    if !is_backup && has_own_id && (has_own_place || likeness::ports(&copy.node).is_none()) {
+    if !is_backup && has_own_id && (has_own_place || same_node::ports(&copy.node).is_none()) {
         return Some(Verdict::Needed {
             why: "is named like a backup, but has its own node id",
             is_assumed: false,
@@ -151,7 +151,7 @@ fn as_unedited_copy(servers: &Servers, copy: &Server) -> Option<Verdict> {
     let peers = Peers::of(servers, copy);
     let twin = peers.running.iter().find(|other| other.has_id_of(copy))?;
     let has_folder_per_host = peers.running.iter().any(|other| other.folder() != copy.folder());
-    if has_folder_per_host || !likeness::have_same_keys(&copy.node, &twin.node) {
+    if has_folder_per_host || !same_node::have_same_keys(&copy.node, &twin.node) {
         return None;
     }
 
@@ -164,12 +164,12 @@ fn as_unedited_copy(servers: &Servers, copy: &Server) -> Option<Verdict> {
             .then(|| assume("duplicates another node, and is assumed to be a voter that has no other file"));
     }
 
-    let is_further_node = if likeness::coordinator(&copy.node).is_none() {
+    let is_further_node = if same_node::coordinator(&copy.node).is_none() {
         // Nobody keeps several backups of a few lines.
         servers.below(copy.folder()).filter(|other| other.is_named_like_copy()).count() > 1
     } else {
         let follows_copy = peers.running.iter().any(|other| other.is_named_like_copy());
-        is_among_nodes && (follows_copy || likeness::have_own_places(&copy.node, &twin.node))
+        is_among_nodes && (follows_copy || same_node::have_own_places(&copy.node, &twin.node))
     };
     is_further_node.then(|| assume("repeats a node id, and is assumed to be an additional node"))
 }
@@ -182,7 +182,7 @@ fn in_backup_folder(servers: &Servers, copy: &Server) -> Option<Verdict> {
     }
 
     let peers =
-        servers.below(path::parent(folder)).filter(|other| likeness::share_quorum(&copy.node, &other.node));
+        servers.below(path::parent(folder)).filter(|other| same_node::share_quorum(&copy.node, &other.node));
     let (inside, mut outside): (Vec<&Server>, Vec<&Server>) =
         peers.partition(|other| path::is_below(&other.path, folder));
     outside.retain(|other| other.runs() && !matches!(other.suspicion, Some(Suspicion::Folder(_))));
@@ -196,7 +196,7 @@ fn in_backup_folder(servers: &Servers, copy: &Server) -> Option<Verdict> {
 
     let twin = outside
         .iter()
-        .find(|other| other.has_id_of(copy) && !likeness::have_own_places(&copy.node, &other.node))?;
+        .find(|other| other.has_id_of(copy) && !same_node::have_own_places(&copy.node, &other.node))?;
     let original = twin.path.strip_prefix(path::parent(folder))?.trim_start_matches('/');
     Some(Verdict::SetAside { what: format!("a backup of {original}"), is_guess: true })
 }

@@ -6,8 +6,8 @@ use std::borrow::Cow;
 
 use super::references;
 use super::servers::Server;
-use crate::shared::likeness::{self, Address, advertised};
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node::{self, Address, advertised};
 use kraftlint_model::DeploymentRef;
 
 /// A file is compared with this many containers that have its id, and as many that have its address.
@@ -80,7 +80,7 @@ fn needs_other_files(node: &Node) -> bool {
 fn coordinators(node: &Node) -> Vec<Address<'_>> {
     match node.quorum_addresses() {
         Some(voters) => voters.into_iter().map(|voter| (voter.host, voter.port)).collect(),
-        None => Vec::from_iter(likeness::zookeeper(node).map(|servers| (Cow::from(servers), 0))),
+        None => Vec::from_iter(same_node::zookeeper(node).map(|servers| (Cow::from(servers), 0))),
     }
 }
 
@@ -144,7 +144,7 @@ impl<'m> Containers<'m> {
 
         let names = process.instance.endpoints.iter().map(|own| address::lower(own.host.as_str()));
         let names = names.chain(process.instance.numbered_name().map(Cow::from));
-        let hosts = distinct(names.chain(likeness::hosts(node)));
+        let hosts = distinct(names.chain(same_node::hosts(node)));
         deployed.hosts.extend(hosts.iter().cloned().chain(voter_hosts(node)));
 
         let home = home_of(node);
@@ -162,7 +162,7 @@ impl<'m> Containers<'m> {
             let mut lists = Vec::new();
             // With another id, a broker may be a further one that was copied from the container.
             if node.id().is_none() || node.is_meant_as_controller() {
-                lists.extend(likeness::hosts(node).filter_map(|host| self.by_host.get(&(home, host))));
+                lists.extend(same_node::hosts(node).filter_map(|host| self.by_host.get(&(home, host))));
             }
             lists.extend(node.id().and_then(|id| self.by_id.get(&(home, id))));
 
@@ -185,13 +185,13 @@ impl<'m> Containers<'m> {
             return false;
         }
 
-        if likeness::hosts(node).any(|host| !deployed.has_host(&host)) || is_for_other_stage(file, container)
+        if same_node::hosts(node).any(|host| !deployed.has_host(&host)) || is_for_other_stage(file, container)
         {
             return false;
         }
-        if likeness::hosts(node).next().is_some() {
+        if same_node::hosts(node).next().is_some() {
             let shows_ports = container.lookup("listeners").known().is_some();
-            return !shows_ports || !likeness::have_own_ports(node, container);
+            return !shows_ports || !same_node::have_own_ports(node, container);
         }
         if node.roles() != container.roles() || voter_hosts(node).any(|host| !deployed.has_host(&host)) {
             return false;
@@ -222,7 +222,7 @@ pub(super) fn is_for_other_stage(file: &Server, container: &Node) -> bool {
 /// Every example is on `localhost`, so that only counts right beside the container.
 fn has_same_local_port(file: &Server, container: &Node) -> bool {
     let local = Vec::from_iter(advertised(container).filter(|(host, _)| address::is_loopback(host)));
-    let ports = likeness::ports(&file.node).unwrap_or_default();
+    let ports = same_node::ports(&file.node).unwrap_or_default();
     by_name::home(file.folder()) == by_name::home(&container.folder)
         && local.iter().any(|(_, port)| ports.contains(port))
 }

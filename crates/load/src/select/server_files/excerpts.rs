@@ -1,8 +1,8 @@
 //! A few lines of a server's settings in a file such as `notes.txt`. They are no whole node, so nothing is missing from them.
 
 use super::servers::{Server, Servers, Verdict};
-use crate::shared::likeness;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node;
 
 /// What a file that starts a node nearly always has.
 const NEEDED: [&str; 3] = ["listeners", "controller.listener.names", "log.dirs"];
@@ -40,6 +40,6 @@ fn verdict(servers: &Servers, excerpt: &Server) -> Verdict {
 
 fn is_taken_from(excerpt: &Server, original: &Server) -> bool {
     original.has_id_of(excerpt)
-        && likeness::share_quorum(&excerpt.node, &original.node)
-        && !likeness::have_own_hosts(&excerpt.node, &original.node)
+        && same_node::share_quorum(&excerpt.node, &original.node)
+        && !same_node::have_own_hosts(&excerpt.node, &original.node)
 }

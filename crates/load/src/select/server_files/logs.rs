@@ -3,7 +3,7 @@
 use super::servers::{Server, Servers, Verdict, is_declared};
 use crate::select::discover::Found;
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
 
 const WHAT: &str = "a saved log of settings, which nothing uses";
 
@@ -45,7 +45,7 @@ fn is_log(reader: &Reader<'_>, file: FileId) -> bool {
     if !reader.mentions(file, &[" = null", " = ["]) {
         return false;
     }
-    let lines = signs::lines(reader.sources.file(file).bytes()).map(|line| line.text);
+    let lines = kafka_signs::lines(reader.sources.file(file).bytes()).map(|line| line.text);
     // Other lines of the log start with their time.
     let pairs =
         Vec::from_iter(lines.filter(|line| !line.starts_with('[')).filter_map(|line| line.split_once('=')));

@@ -28,7 +28,7 @@ mod uses;
 mod variants;
 
 use super::discover::Found;
-use crate::shared::log::Log;
+use crate::shared::files::load_log::Log;
 use crate::shared::prelude::*;
 use kraftlint_model::files::note::FileNote;
 use kraftlint_model::files::selection::{Contradiction, SetAside};

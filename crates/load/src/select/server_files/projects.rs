@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use super::servers::Server;
-use crate::shared::likeness::{self, Address};
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node::{self, Address};
 use kraftlint_model::{DeploymentRef, Platform};
 
 /// A file is compared with this many projects that have one of its voters.
@@ -61,7 +61,7 @@ impl<'m> Project<'m> {
 
     /// The container whose name is in a listener of `node`.
     pub(super) fn called_like(&self, node: &Node) -> Option<&'m Node> {
-        likeness::hosts(node).find_map(|host| self.names.get(&*host).copied())
+        same_node::hosts(node).find_map(|host| self.names.get(&*host).copied())
     }
 
     pub(super) fn has_all_controllers(&self, node: &Node) -> bool {
@@ -150,7 +150,7 @@ impl<'m> Projects<'m> {
         }
         self.by_advertised.extend(advertised(node).map(|address| ((folder, address), node)));
 
-        if let Some((id, voters)) = node.id().zip(likeness::coordinator(node)) {
+        if let Some((id, voters)) = node.id().zip(same_node::coordinator(node)) {
             self.by_id.insert((folder, id), node);
             self.neighbours.insert((path::parent(folder), voters, id), node);
         }
@@ -192,7 +192,7 @@ impl<'m> Projects<'m> {
     /// The container whose name is in a listener of a file, in the nearest folder above it. Its project has all controllers.
     pub(super) fn called_like_near(&self, file: &Server) -> Option<&'m Node> {
         let in_folder =
-            |folder| likeness::hosts(&file.node).find_map(|host| self.by_name.get(&(folder, host)).copied());
+            |folder| same_node::hosts(&file.node).find_map(|host| self.by_name.get(&(folder, host)).copied());
         let container = path::upwards(file.folder()).find_map(in_folder)?;
         let project = self.project_of(container)?;
         (project.has_all_controllers(container) && !project.has_unknown_node).then_some(container)
@@ -225,12 +225,12 @@ impl<'m> Projects<'m> {
     /// A container in that folder or one beside it, with the id and the voters of `node`.
     pub(super) fn with_id_beside(&self, project: &Project<'m>, node: &Node) -> Option<&'m Node> {
         self.neighbours
-            .get(&(path::parent(project.folder), likeness::coordinator(node)?, node.id()?))
+            .get(&(path::parent(project.folder), same_node::coordinator(node)?, node.id()?))
             .copied()
     }
 }
 
 /// The advertised addresses that say where a node is.
 fn advertised(node: &Node) -> impl Iterator<Item = Address<'_>> {
-    likeness::advertised(node).filter(|(host, _)| !address::is_loopback(host))
+    same_node::advertised(node).filter(|(host, _)| !address::is_loopback(host))
 }

@@ -1,8 +1,8 @@
 //! The server files that something may copy, deploy or start, in a way that no reader follows.
 
 use super::servers::Server;
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
 use kraftlint_model::Platform;
 use kraftlint_reading::comments;
 use kraftlint_reading::source::role_of;

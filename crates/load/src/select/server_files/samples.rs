@@ -2,8 +2,8 @@
 
 use super::servers::{Server, Servers, Verdict, is_declared, missing_voters};
 use crate::select::discover::Found;
-use crate::shared::likeness;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node;
 use kraftlint_knowledge::image::samples::{is_sample, is_sample_with_own_data, of_client};
 
 pub(super) const UNUSED: &str = "one of Kafka's samples, which nothing uses";
@@ -79,7 +79,7 @@ fn verdict(servers: &Servers, sample: &Server) -> Option<Verdict> {
 
     // On a single machine, people run the sample of one role with edited files for the other.
     let is_for_sample = |edited: &&Server| {
-        !edited.node.says_where_it_is() && likeness::share_quorum(&edited.node, &sample.node)
+        !edited.node.says_where_it_is() && same_node::share_quorum(&edited.node, &sample.node)
     };
     let is_expected = sample.suspicion.is_none() && running.iter().any(is_for_sample);
 
@@ -115,7 +115,7 @@ fn with_own_data(servers: &Servers, sample: &Server) -> Option<Verdict> {
     let controller = edited.iter().find(|file| file.node.is_controller() && is_whole(file))?;
 
     // With the same controller, it may be one more broker, and a repeated id would be a fault.
-    let has_same_quorum = likeness::coordinator(&sample.node) == likeness::coordinator(&controller.node);
+    let has_same_quorum = same_node::coordinator(&sample.node) == same_node::coordinator(&controller.node);
     let has_original_name = by_name::KAFKA_SAMPLES.contains(&path::file_name(&sample.path));
     let is_replaced = has_original_name && clash(&sample.node, &controller.node);
     if has_same_quorum && !is_replaced || !edited.iter().any(|file| file.node.is_broker()) {
@@ -133,12 +133,12 @@ fn config_folder(server: &Server) -> &str {
 
 /// Has the other node taken the place of the sample?
 fn clash(sample: &Node, other: &Node) -> bool {
-    let ports = |node: &Node| likeness::ports(node).unwrap_or_else(|| vec![DEFAULT_PORT]);
+    let ports = |node: &Node| same_node::ports(node).unwrap_or_else(|| vec![DEFAULT_PORT]);
     let taken = ports(other);
 
     // The samples list a single controller.
     let has_other_quorum =
-        other.is_controller() && likeness::coordinator(sample) != likeness::coordinator(other);
+        other.is_controller() && same_node::coordinator(sample) != same_node::coordinator(other);
     // A broker with the id of its controller is a fault, and no replacement.
     let has_its_id = sample.id() == other.id() && (other.is_controller() || !sample.is_controller());
     has_its_id || has_other_quorum || ports(sample).iter().any(|port| taken.contains(port))

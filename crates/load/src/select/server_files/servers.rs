@@ -3,9 +3,10 @@
 use std::ops::Range;
 
 use crate::select::discover::Found;
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
-use crate::shared::{likeness, owner, signs, standalone};
+use crate::shared::properties::{owner, same_node, standalone};
+use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::image::variable::without_prefix;
 use kraftlint_model::files::selection::Contradiction;
 use kraftlint_model::kafka::quorum::Address;
@@ -110,8 +111,8 @@ impl Server {
 
 /// Do the listeners of the node have the address of this voter?
 pub(super) fn is_at(node: &Node, voter: &Address<'_>) -> bool {
-    let has_host = voter.host == "localhost" || likeness::hosts(node).any(|host| host == voter.host);
-    has_host && likeness::ports(node).is_none_or(|ports| ports.contains(&voter.port))
+    let has_host = voter.host == "localhost" || same_node::hosts(node).any(|host| host == voter.host);
+    has_host && same_node::ports(node).is_none_or(|ports| ports.contains(&voter.port))
 }
 
 /// The voters of `node` that have no file among `files`.
@@ -212,7 +213,7 @@ fn near_compose_copies(reader: &Reader<'_>, found: &Found) -> HashSet<String> {
             None if may_be_variant_for_one_host(path::file_name(path), text) => path::parent(path).to_owned(),
             None => continue,
         };
-        if signs::may_be_compose_with_node(text) {
+        if kafka_signs::may_be_compose_with_node(text) {
             folders.insert(folder);
         }
     }
@@ -225,8 +226,8 @@ fn may_be_variant_for_one_host(name: &str, text: &[u8]) -> bool {
     if compose::is_default_file(name) || !has_any(text, &["_QUORUM_VOTERS"]) || is_for_numbered_host() {
         return false;
     }
-    let ids = signs::lines(text).filter(|line| line.text.contains("_NODE_ID")).count();
-    signs::lines(text).any(|line| line.text.matches('@').count() > ids)
+    let ids = kafka_signs::lines(text).filter(|line| line.text.contains("_NODE_ID")).count();
+    kafka_signs::lines(text).any(|line| line.text.matches('@').count() > ids)
 }
 
 pub(super) fn is_declared(reader: &Reader<'_>, found: &Found, path: &str, file: FileId) -> bool {
@@ -271,7 +272,7 @@ fn of_properties(reader: &mut Reader<'_>, name: &str, file: FileId) -> Option<No
 }
 
 fn of_compose(reader: &mut Reader<'_>, name: &str, file: FileId) -> Vec<Node> {
-    if !signs::may_be_compose_with_node(reader.sources.file(file).bytes()) {
+    if !kafka_signs::may_be_compose_with_node(reader.sources.file(file).bytes()) {
         return Vec::new();
     }
     let (folder, options) = (path::parent(name), reader.options.compose);

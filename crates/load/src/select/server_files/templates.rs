@@ -4,8 +4,8 @@ use super::drafts::is_claimed;
 use super::projects::Projects;
 use super::references;
 use super::servers::{Server, Verdict};
-use crate::shared::likeness;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_reading::words::is_listed;
 
@@ -45,7 +45,7 @@ fn has_placeholders(node: &Node) -> bool {
     let mut written =
         ["node.id", "advertised.listeners", "listeners"].into_iter().filter_map(|key| node.settings.get(key));
     written.any(|setting| setting.value.known().is_none_or(placeholder::is_in))
-        || likeness::hosts(node).any(|host| host.starts_with("your."))
+        || same_node::hosts(node).any(|host| host.starts_with("your."))
 }
 
 /// Whether its name says so, or a folder that the compose file in `folder` is not in.

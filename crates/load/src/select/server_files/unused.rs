@@ -3,8 +3,8 @@
 use super::projects::{Project, Projects};
 use super::servers::Server;
 use super::{drafts, samples};
-use crate::shared::likeness;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node;
 use kraftlint_model::uncertainty::doubts;
 
 /// A property file that no container reads, and that may not be a further node.
@@ -81,7 +81,7 @@ fn with_voters_of_project<'s, 'm>(projects: &Projects<'m>, unread: &[&'s Server]
         } else if let Some(sign) = sign_of_voters(project, file) {
             by_project.add(project.at, Unused { file, sign });
         } else if let Some(container) = same_node(projects, project, file) {
-            twins.add(likeness::coordinator(container), Twin { file, container });
+            twins.add(same_node::coordinator(container), Twin { file, container });
         }
     }
 
@@ -109,10 +109,10 @@ fn has_id_of_only_voter(projects: &Projects<'_>, project: &Project<'_>, file: &S
         && !address::is_loopback(&own.host)
         && !file.is_known_to_run()
         && !drafts::is_for_other_stage(file, container)
-        && likeness::hosts(&file.node).next().is_some()
-        && likeness::hosts(&file.node).all(|host| !project.has_name(&host))
-        && (likeness::hosts(&file.node).all(|host| host != own.host)
-            || likeness::have_own_hosts(&file.node, container))
+        && same_node::hosts(&file.node).next().is_some()
+        && same_node::hosts(&file.node).all(|host| !project.has_name(&host))
+        && (same_node::hosts(&file.node).all(|host| host != own.host)
+            || same_node::have_own_hosts(&file.node, container))
         && projects.advertising_like(project, &file.node).is_none()
 }
 
@@ -122,7 +122,7 @@ fn is_mounted_on_other_host(projects: &Projects<'_>, project: &Project<'_>, file
         return false;
     }
     let Some(container) = projects.with_id_beside(project, &file.node) else { return false };
-    container.folder != project.folder && !likeness::have_own_hosts(&file.node, container)
+    container.folder != project.folder && !same_node::have_own_hosts(&file.node, container)
 }
 
 fn may_be_for_other_host(project: &Project<'_>, file: &Server) -> bool {
@@ -133,7 +133,7 @@ fn may_be_for_other_host(project: &Project<'_>, file: &Server) -> bool {
 fn sign_of_voters(project: &Project<'_>, file: &Server) -> Option<Sign<'static>> {
     let voters = file.node.quorum_addresses()?;
     let has_own_host =
-        likeness::hosts(&file.node).next().is_some() && project.called_like(&file.node).is_none();
+        same_node::hosts(&file.node).next().is_some() && project.called_like(&file.node).is_none();
     let may_be_for_container =
         project.has_unknown_node && (!has_own_host || project.mounts_files_beside(file));
     if file.is_known_to_run() || may_be_for_container {
@@ -148,7 +148,7 @@ fn sign_of_voters(project: &Project<'_>, file: &Server) -> Option<Sign<'static>>
     }
     let lists_containers = containers.len() > 1 || containers.len() == voters.len();
     let is_on_same_machine =
-        project.has_all_controllers(&file.node) && !likeness::have_own_hosts(&file.node, project.first);
+        project.has_all_controllers(&file.node) && !same_node::have_own_hosts(&file.node, project.first);
     (lists_containers || is_on_same_machine).then_some(Sign::AmongMounted)
 }
 
@@ -172,7 +172,7 @@ fn same_node<'m>(projects: &Projects<'m>, project: &Project<'m>, file: &Server) 
     }
 
     let container = projects.with_id_in(project, node)?;
-    (container.roles() == node.roles() && !likeness::have_own_places(node, container)).then_some(container)
+    (container.roles() == node.roles() && !same_node::have_own_places(node, container)).then_some(container)
 }
 
 /// Whether there are as many controllers among the files as one of them lists.

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use super::servers::Servers;
 use crate::select::discover::Found;
-use crate::shared::likeness::shared_end;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node::shared_end;
 use kraftlint_reading::text::HOLE;
 
 /// The positions of the server files with each name, in order.

@@ -2,8 +2,8 @@
 //! them runs at a time, so they do not share an id within a cluster.
 
 use super::servers::{Server, Servers, Suspicion, Verdict, is_at, missing_voters};
-use crate::shared::likeness;
 use crate::shared::prelude::*;
+use crate::shared::properties::same_node;
 use kraftlint_reading::compose;
 
 pub(super) fn decide(servers: &mut Servers) {
@@ -29,7 +29,7 @@ pub(super) fn decide(servers: &mut Servers) {
         let twins = twins.iter().filter_map(|at| servers.all.get(*at));
         let main = twins
             .take_while(|_| servers.may_compare())
-            .find(|other| likeness::share_quorum(&server.node, &other.node))?;
+            .find(|other| same_node::share_quorum(&server.node, &other.node))?;
         if main.file == server.file {
             return None;
         }
@@ -59,7 +59,7 @@ fn follow_other_hosts(servers: &mut Servers) {
         let Verdict::Variant { of, group } = &other.verdict else { return None };
         let main = path::child(server.folder(), of);
         let is_alike = may_be_variant(server)
-            && likeness::share_quorum(&server.node, &other.node)
+            && same_node::share_quorum(&server.node, &other.node)
             && servers.below(server.folder()).any(|beside| beside.path == main);
         is_alike.then(|| Verdict::Variant { of: of.clone(), group: group.clone() })
     });
@@ -112,13 +112,13 @@ fn is_for_missing_voter(servers: &Servers, server: &Server, main: &Server) -> bo
     let beside = Vec::from_iter(servers.below(server.folder()).filter(|other| other.runs()));
     let missing = missing_voters(&server.node, &beside);
 
-    if likeness::have_own_places(&server.node, &main.node)
+    if same_node::have_own_places(&server.node, &main.node)
         && missing.iter().any(|voter| is_at(&server.node, voter) || is_at(&main.node, voter))
     {
         return true;
     }
 
-    let is_plain_copy = words(server) == words(main) || likeness::have_same_keys(&server.node, &main.node);
+    let is_plain_copy = words(server) == words(main) || same_node::have_same_keys(&server.node, &main.node);
     !missing.is_empty() && is_plain_copy && beside.iter().any(|other| !other.has_id_of(server))
 }
 
@@ -128,13 +128,13 @@ fn may_be_for_missing_voter(servers: &Servers, server: &Server, main: &Server) -
     if server.is_compose || is_unused_beside_used || words(server) != words(main) {
         return false;
     }
-    let voters = likeness::named_voters(&main.node);
-    if !likeness::named_voters(&server.node).iter().any(|voter| voters.contains(voter)) {
+    let voters = same_node::named_voters(&main.node);
+    if !same_node::named_voters(&server.node).iter().any(|voter| voters.contains(voter)) {
         return false;
     }
 
     let beside = Vec::from_iter(servers.below(server.folder()).filter(|other| other.runs()));
-    likeness::may_be_two_voters(&server.node, &main.node)
+    same_node::may_be_two_voters(&server.node, &main.node)
         && [server, main].iter().any(|one| !missing_voters(&one.node, &beside).is_empty())
 }
 
@@ -143,26 +143,26 @@ fn is_variant(servers: &Servers, server: &Server, main: &Server) -> bool {
     if words(server) != words(main) {
         // `server-5-new` is one more machine, however it is tuned.
         let is_renumbered = by_name::number(&server.path) != by_name::number(&main.path);
-        if is_renumbered && likeness::have_own_hosts(node, other) && node.quorum_spans_hosts() {
+        if is_renumbered && same_node::have_own_hosts(node, other) && node.quorum_spans_hosts() {
             return false;
         }
-        return !likeness::have_own_places(node, other) || !likeness::have_same_keys(node, other);
+        return !same_node::have_own_places(node, other) || !same_node::have_same_keys(node, other);
     }
     let is_numbered = by_name::number(&server.path).is_some() || by_name::names_host(stem(server));
-    if is_numbered || likeness::coordinator(node).is_none() {
+    if is_numbered || same_node::coordinator(node).is_none() {
         return false;
     }
     if server.is_compose {
         // With the same keys, it may be an unedited copy for another host.
-        return !likeness::have_own_places(node, other)
-            && (!likeness::have_same_keys(node, other) || has_folder_per_host(servers, server));
+        return !same_node::have_own_places(node, other)
+            && (!same_node::have_same_keys(node, other) || has_folder_per_host(servers, server));
     }
 
     // `server-1.properties` and `server-2.properties` were made from `server.properties`.
     if by_name::number(&main.path).is_some_and(|number| number <= 1) {
-        return server.users.is_empty() && !likeness::have_own_hosts(node, other);
+        return server.users.is_empty() && !same_node::have_own_hosts(node, other);
     }
-    if likeness::have_own_places(node, other) {
+    if same_node::have_own_places(node, other) {
         return false;
     }
     if server.users.is_empty() && !main.users.is_empty() {
@@ -170,14 +170,14 @@ fn is_variant(servers: &Servers, server: &Server, main: &Server) -> bool {
     }
 
     // In ZooKeeper mode, there is no voter list to show that each of them is a whole cluster.
-    !likeness::have_own_data(node, other)
-        && (likeness::zookeeper(node).is_some() || !likeness::have_same_tuning(node, other))
+    !same_node::have_own_data(node, other)
+        && (same_node::zookeeper(node).is_some() || !same_node::have_same_tuning(node, other))
 }
 
 fn has_folder_per_host(servers: &Servers, server: &Server) -> bool {
     let mut others =
         servers.below(path::parent(server.folder())).filter(|other| other.folder() != server.folder());
-    others.any(|other| !other.has_id_of(server) && likeness::share_quorum(&server.node, &other.node))
+    others.any(|other| !other.has_id_of(server) && same_node::share_quorum(&server.node, &other.node))
 }
 
 fn stem(server: &Server) -> &str {

@@ -1,8 +1,8 @@
 //! What source code, templates and the files of other programs do to a cluster. They are searched, not parsed.
 
 use super::notes::{Aspect, Cause, Notes, Whom};
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
 
 /// Kafka's tool, the option that others share with it, Ansible's module, and the calls of admin clients.
 const GRANTING: [&str; 6] =

@@ -2,7 +2,7 @@
 
 use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::shared::prelude::*;
-use crate::shared::yaml_fields::at;
+use crate::shared::yaml::yaml_fields::at;
 
 /// With these, Terraform, Vagrant or Packer makes several machines of one text.
 const REPEATING: [&str; 6] = ["count ", "count=", "for_each", ".each", "autoscaling", "provisioner \"file\""];

@@ -23,7 +23,7 @@ mod variables;
 
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
-use crate::shared::search::Search;
+use crate::shared::search::name_uses::Search;
 use kraftlint_model::uncertainty::doubts::{Cause, Target};
 use kraftlint_model::{Aspect, Clusters};
 use kraftlint_reading::budget::{Budget, beyond};

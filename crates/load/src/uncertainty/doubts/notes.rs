@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 pub(super) use super::reach::Whom;
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
-use crate::shared::search::Search;
+use crate::shared::search::name_uses::Search;
 pub(super) use kraftlint_model::Aspect;
 use kraftlint_model::Clusters;
 pub(super) use kraftlint_model::uncertainty::doubts::{Cause, Doubt};

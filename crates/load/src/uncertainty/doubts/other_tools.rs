@@ -2,8 +2,8 @@
 
 use super::notes::{Cause, Notes, Whom};
 use super::{firewalls, keys, policies, variables};
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
 use crate::uncertainty::unread::open_where;
 use crate::uncertainty::unread::other_tools::{is_data, open_code};
 use kraftlint_reading::source::is_cloud_config;

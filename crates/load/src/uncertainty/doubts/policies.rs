@@ -2,7 +2,7 @@
 
 use super::notes::{Aspect, Cause, Doubt, Notes, Whom};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::kafka::mention::says_kafka;
 use kraftlint_reading::source::role_of;
 

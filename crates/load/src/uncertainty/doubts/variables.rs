@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use super::notes::{Aspect, Cause, Notes, Whom};
-use crate::shared::compose_calls::{Action, RoutineCalls};
-use crate::shared::env_writers::may_write_env_file;
+use crate::shared::compose::compose_calls::{Action, RoutineCalls};
+use crate::shared::compose::env_writers::may_write_env_file;
 use crate::shared::prelude::*;
-use crate::shared::references::is_in_name;
-use crate::shared::resolved::exports::Export;
+use crate::shared::search::variable_references::is_in_name;
+use crate::shared::shell::resolved::exports::Export;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_model::Form;
 use kraftlint_model::uncertainty::doubts::KEYS;

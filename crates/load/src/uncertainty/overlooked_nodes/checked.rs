@@ -1,8 +1,8 @@
 //! What the nodes of the model account for: their lines, and whatever describes one of them again.
 
 use super::written::Written;
-use crate::shared::identity::{Key, addresses};
 use crate::shared::prelude::*;
+use crate::shared::properties::identity_keys::{Key, addresses};
 
 /// The lines that reach a node, also those that a later line replaces.
 pub(super) fn lines(model: &Model, sources: &Sources) -> HashSet<(FileId, usize)> {

@@ -5,9 +5,10 @@
 use super::written::SIGNS;
 use crate::platform::ansible;
 use crate::platform::kubernetes::Manifests;
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
-use crate::shared::{signs, standalone};
+use crate::shared::properties::standalone;
+use crate::shared::search::kafka_signs;
 use crate::uncertainty::unread;
 use kraftlint_knowledge::image::samples::is_sample;
 use kraftlint_reading::compose::Problem;
@@ -56,7 +57,7 @@ fn may_have_settings(name: &str) -> bool {
         || by_name::dockerfile_variant(name).is_some()
         || is_plain
             && !is_prose_or_code(name)
-            && (signs::says_kafka(name) || contains_any(name, &["compose", "stack"]))
+            && (kafka_signs::says_kafka(name) || contains_any(name, &["compose", "stack"]))
 }
 
 fn is_prose_or_code(name: &str) -> bool {

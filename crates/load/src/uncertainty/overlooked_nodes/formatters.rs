@@ -1,8 +1,8 @@
 //! The init containers that format the disk of a node. The tool needs roles and voters, but these make no further node.
 
 use super::written::{Entry, Written};
-use crate::shared::identity::Key;
 use crate::shared::prelude::*;
+use crate::shared::properties::identity_keys::Key;
 
 pub(super) struct Formatters<'c>(Vec<Formatter<'c>>);
 

@@ -3,7 +3,7 @@
 use super::written::SIGNS;
 use crate::select::discover::unusual_names::is_worth_a_look;
 use crate::shared::prelude::*;
-use crate::shared::signs::{self, Line, OPERATOR_KINDS};
+use crate::shared::search::kafka_signs::{self, Line, OPERATOR_KINDS};
 use kraftlint_reading::compose::Problem;
 use kraftlint_reading::source::{may_be_tracked, role_of};
 
@@ -28,16 +28,16 @@ fn may_be_node(reader: &Reader<'_>, name: &str) -> bool {
 }
 
 fn has_sign_of_node(text: &[u8]) -> bool {
-    SIGNS.iter().any(|sign| signs::has_in_line(text, sign))
-        || signs::server_settings(text).is_some()
-        || signs::may_be_compose_with_node(text)
-        || signs::may_name_server(text) && signs::lines(text).any(deploys_kafka)
+    SIGNS.iter().any(|sign| kafka_signs::has_in_line(text, sign))
+        || kafka_signs::server_settings(text).is_some()
+        || kafka_signs::may_be_compose_with_node(text)
+        || kafka_signs::may_name_server(text) && kafka_signs::lines(text).any(deploys_kafka)
 }
 
 /// Does the line name an image or a chart of Kafka, or the resource of an operator?
 fn deploys_kafka(line: Line<'_>) -> bool {
     match line.pair() {
-        Some(("image" | "chart", reference)) => signs::names_server(reference),
+        Some(("image" | "chart", reference)) => kafka_signs::names_server(reference),
         Some(("kind", kind)) => OPERATOR_KINDS.contains(&kind),
         _ => false,
     }

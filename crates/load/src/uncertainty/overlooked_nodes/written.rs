@@ -1,11 +1,11 @@
 //! What a file or a container says about a node, in any syntax.
 
-use crate::shared::limit_names::is_in_name;
+use crate::shared::programs::limit_names::is_in_name;
 use std::ops::Range;
 
-use crate::shared::identity::{Key, addresses};
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::properties::identity_keys::{Key, addresses};
+use crate::shared::search::kafka_signs;
 use kraftlint_reading::text::HOLE;
 
 /// A text without any of these sets neither roles nor voters. `kafka_process_roles` is only a variable for a template.
@@ -79,7 +79,7 @@ impl Written {
 
 fn entries(code: &[u8], place: &dyn Fn(Range<usize>) -> Span) -> Vec<Entry> {
     let mut found = Vec::new();
-    let mut lines = signs::lines(code).peekable();
+    let mut lines = kafka_signs::lines(code).peekable();
     while let Some(line) = lines.next() {
         let next = lines.peek().map_or("", |next| next.text);
         for (key, name, value) in assignments(line.text, next) {

@@ -3,8 +3,8 @@
 //! Code is not parsed. A path anywhere in such a file counts, so that a doubt keeps a finding.
 
 use super::folder::{DataFile, leads_through_data};
-use crate::shared::code_search;
 use crate::shared::prelude::*;
+use crate::shared::search::source_code;
 use kraftlint_reading::comments;
 
 /// The paths as they are written, without what leads to them: `../testdata/` is `testdata`.
@@ -14,10 +14,10 @@ impl Started {
     pub(super) fn find(reader: &Reader<'_>) -> Started {
         let mut paths = HashSet::default();
         for name in reader.files.listed(&|_| true).iter().filter(|name| is_runner(reader, name)) {
-            let Some(content) = code_search::with_sign(reader, name) else { continue };
+            let Some(content) = source_code::with_sign(reader, name) else { continue };
             let text = content.as_str();
             let code = comments::blank(name, text);
-            if code_search::starts_something(&code) {
+            if source_code::starts_something(&code) {
                 paths.extend(paths_in(&code).map(str::to_owned));
             }
         }

@@ -1,6 +1,6 @@
 //! The comments for kraftlint that no reader has found. A finding may point into a file in any language.
 
-use crate::shared::directives::directives;
+use crate::shared::files::ignore_comments::directives;
 use crate::shared::prelude::*;
 use kraftlint_reading::comments::{directive, template};
 use kraftlint_reading::compose::Problem;

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::{open_where, signs};
+use super::{kafka_signs, open_where};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::variable::has_prefix;
 use kraftlint_model::{Form, Unread};
@@ -28,12 +28,12 @@ pub(super) fn find(
         .filter(|file| memchr::memchr(b'$', file.bytes()).is_some())
     {
         let folder = path::parent(file.name());
-        for name in signs::lines(file.bytes()).flat_map(signs::Line::variables_for_server) {
+        for name in kafka_signs::lines(file.bytes()).flat_map(kafka_signs::Line::variables_for_server) {
             used.extend([folder, path::parent(folder)].map(|folder| (folder.to_owned(), name.to_owned())));
         }
     }
     let variable = |file: &str, text: &[u8]| -> Option<Range<usize>> {
-        signs::lines(text).find_map(|line| {
+        kafka_signs::lines(text).find_map(|line| {
             let name = line.pair()?.0.trim_start_matches("export ");
             let is_setting = has_prefix(name) && line.server_keys().next().is_some();
             let mut folders = path::folders_above(file).take(3);

@@ -5,8 +5,8 @@ use std::ops::Range;
 use crate::platform::kubernetes::Manifests;
 use crate::platform::kubernetes::charts::{Chart, Charts};
 use crate::shared::prelude::*;
-use crate::shared::signs::{self, names_server};
-use crate::shared::yaml_fields::at;
+use crate::shared::search::kafka_signs::{self, names_server};
+use crate::shared::yaml::yaml_fields::at;
 use kraftlint_model::{Form, Unread};
 use kraftlint_reading::yaml::NodeId;
 
@@ -82,13 +82,13 @@ fn is_values(file: &str) -> bool {
 
 /// The chart for Kafka that a text installs: with Helm itself, Flux, Argo CD, Helmfile, Skaffold, Ansible or Terraform.
 pub(super) fn release(text: &[u8]) -> Option<Range<usize>> {
-    let says = |words: &&[&str]| words.iter().any(|word| signs::has_in_line(text, word));
+    let says = |words: &&[&str]| words.iter().any(|word| kafka_signs::has_in_line(text, word));
     if !WORDS.iter().all(says) {
         return None;
     }
 
     let mut is_in_command = false;
-    signs::lines(text).find_map(|line| {
+    kafka_signs::lines(text).find_map(|line| {
         let words = || line.text.split_whitespace().map(|word| word.trim_matches(['"', '\'', '@']));
         let installs = is_in_command
             || line.text.contains("helm")

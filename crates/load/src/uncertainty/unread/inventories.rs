@@ -2,19 +2,19 @@
 
 use crate::platform::ansible::inventories::FOLDERS;
 use crate::shared::prelude::*;
-use crate::shared::signs::{self, says_kafka};
+use crate::shared::search::kafka_signs::{self, says_kafka};
 use kraftlint_model::{Form, Unread};
 
 /// An inventory counts if it says Kafka, or if one of `files` near it is a Jinja template with the settings of a server.
 pub(super) fn find(reader: &Reader<'_>, inventories: &[Span], files: &[FileId]) -> Vec<Unread> {
     let sources = files.iter().map(|file| reader.sources.file(*file));
     let templates = sources.filter(|file| {
-        by_name::extension(file.name()) == "j2" && signs::server_settings(file.bytes()).is_some()
+        by_name::extension(file.name()) == "j2" && kafka_signs::server_settings(file.bytes()).is_some()
     });
     let homes: HashSet<String> =
         templates.map(|file| above(file.name(), &["roles", "playbooks", "templates"]).to_owned()).collect();
     let is_for_kafka = |name: &str, text: &[u8]| {
-        homes.contains(above(name, &FOLDERS)) || signs::lines(text).any(|line| says_kafka(line.text))
+        homes.contains(above(name, &FOLDERS)) || kafka_signs::lines(text).any(|line| says_kafka(line.text))
     };
     let found = inventories
         .iter()

@@ -4,8 +4,8 @@ use crate::platform::kubernetes::Manifests;
 use crate::platform::kubernetes::charts::Charts;
 use crate::platform::kubernetes::objects::{Object, Objects, SyntaxError, is_kustomization};
 use crate::shared::prelude::*;
-use crate::shared::signs::{self, names_server, says_kafka};
-use crate::shared::value::Value;
+use crate::shared::search::kafka_signs::{self, names_server, says_kafka};
+use crate::shared::yaml::value::Value;
 use kraftlint_model::{Form, Unread};
 use kraftlint_reading::source::File;
 
@@ -20,7 +20,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects, charts
         pools.map(|pool| pool.name.span()).chain(model.nodes.iter().map(|node| node.anchor)).collect();
     let broken = |SyntaxError { span, message, inside }: &SyntaxError| {
         let source = reader.sources.file(span.file);
-        let lines = || signs::lines(source.bytes());
+        let lines = || kafka_signs::lines(source.bytes());
         let is_for_helm = charts.have(source.name()) && lines().any(|line| line.text.contains("{{"));
         let is_manifest = lines().any(|line| line.pair().is_some_and(|(key, _)| key.ends_with("apiVersion")));
         (is_manifest
@@ -30,7 +30,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects, charts
         .then(|| Unread { span: *span, form: Form::BrokenManifest(message.clone(), *inside) })
     };
     let is_unread = |object: &&Object| {
-        signs::OPERATOR_KINDS.contains(&object.kind.as_str())
+        kafka_signs::OPERATOR_KINDS.contains(&object.kind.as_str())
             && object.root.place().is_some()
             && !read.contains(&object.title().span())
     };
@@ -50,9 +50,9 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects, charts
 fn is_template(file: &File, fault: Span) -> bool {
     const SIGNS: [&str; 6] = ["{{", "{%", "{#", "<%", "%{", "${"];
     let faulty = file.bytes().split(|byte| *byte == b'\n').nth(file.line_of(fault.start)).unwrap_or_default();
-    signs::lines(file.bytes())
+    kafka_signs::lines(file.bytes())
         .any(|line| SIGNS.iter().any(|sign| *sign != "${" && line.text.starts_with(sign)))
-        || signs::lines(faulty).any(|line| {
+        || kafka_signs::lines(faulty).any(|line| {
             let is_placeholder = |text: &str| {
                 text.len() > 1 && ['@', '%'].iter().any(|c| text.starts_with(*c) && text.ends_with(*c))
             };

@@ -18,7 +18,9 @@ use std::ops::Range;
 use crate::platform::ansible;
 use crate::platform::kubernetes::Manifests;
 use crate::shared::prelude::*;
-use crate::shared::{pipelines, signs, yaml_parts};
+use crate::shared::search::kafka_signs;
+use crate::shared::shell::pipelines;
+use crate::shared::yaml::yaml_parts;
 pub(crate) use helm::is_part_of_chart;
 use kraftlint_model::files::note::FileNote;
 use kraftlint_model::{Form, Unread};
@@ -57,7 +59,7 @@ pub(crate) fn find(
             && !is_data(name, text)
             && (sign_of_server(name, text).is_some() || helm::release(text).is_some())
     }));
-    others.extend(other_tools::open_code(reader, |text| signs::server_settings(text).is_some()));
+    others.extend(other_tools::open_code(reader, |text| kafka_signs::server_settings(text).is_some()));
 
     let Manifests { objects, charts, rendered, .. } = manifests;
     let mut found = kubernetes::find(reader, model, objects, charts);
@@ -121,15 +123,15 @@ pub(crate) fn find(
 
 /// The settings of a server, or its image in the template of a compose file.
 fn sign_of_server(name: &str, text: &[u8]) -> Option<Range<usize>> {
-    let settings = signs::server_settings(text);
+    let settings = kafka_signs::server_settings(text);
     if settings.is_some() || !by_name::is_template(name) {
         return settings;
     }
-    let mut lines = signs::lines(text).skip_while(|line| line.text != "services:");
+    let mut lines = kafka_signs::lines(text).skip_while(|line| line.text != "services:");
     lines.find_map(|line| {
         let (key, image) = line.pair()?;
         let is_server =
-            (key == "image" && signs::names_server(image)) || key.ends_with("_ADVERTISED_LISTENERS");
+            (key == "image" && kafka_signs::names_server(image)) || key.ends_with("_ADVERTISED_LISTENERS");
         is_server.then(|| line.place(key))
     })
 }

@@ -1,7 +1,7 @@
 //! The files of deployment tools for which there is no reader.
 
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
 
 /// Reports, baselines and dashboards name settings, too.
 pub(crate) fn is_data(name: &str, text: &[u8]) -> bool {

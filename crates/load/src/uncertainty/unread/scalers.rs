@@ -1,8 +1,8 @@
 //! KEDA's scalers, which are not read as clients. Its operator connects for them, from a namespace that these files rarely show.
 
 use crate::platform::kubernetes::objects::Objects;
-use crate::shared::addresses::host_and_port;
 use crate::shared::prelude::*;
+use crate::shared::search::addresses::host_and_port;
 use kraftlint_model::{Form, Unread};
 
 /// The scalers for which that namespace matters, because their broker advertises a short name.

@@ -8,8 +8,8 @@ use std::cell::OnceCell;
 use super::broker_addresses::{leads_to_broker, looks_at_itself};
 use super::proxies::passes_on;
 use super::{clients, code};
-use crate::shared::addresses::addresses;
 use crate::shared::prelude::*;
+use crate::shared::search::addresses::addresses;
 use settings::Settings;
 
 /// What the settings in images say.

@@ -3,10 +3,11 @@
 
 use crate::clients::application::broker_addresses::{just_misses, leads_to_broker, looks_at_itself};
 use crate::clients::application::clients::is_ignored_by_spring;
-use crate::shared::addresses::addresses;
+use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
-use crate::shared::program::{self, Entry};
-use crate::shared::{binding, dockerfiles, framework};
+use crate::shared::programs::program::{self, Entry};
+use crate::shared::programs::{framework, spring_binding};
+use crate::shared::search::addresses::addresses;
 use kraftlint_knowledge::image::reference::Reference;
 use kraftlint_knowledge::neighbour::variables::{names_servers, without_index};
 
@@ -139,7 +140,7 @@ fn names_registry(key: &str) -> bool {
 fn entries(reader: &mut Reader<'_>, name: &str) -> Vec<Entry> {
     let Ok(file) = reader.open(name) else { return Vec::new() };
     if name.ends_with(".properties") {
-        return binding::keys(program::entries(&reader.parse(file)));
+        return spring_binding::keys(program::entries(&reader.parse(file)));
     }
     let is_for_kafka = || reader.code(file).as_str().to_ascii_lowercase().contains("kafka");
     if !by_name::APPLICATION_SETTINGS.contains(&path::file_name(name)) || is_for_kafka() {

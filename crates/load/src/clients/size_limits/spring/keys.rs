@@ -5,9 +5,9 @@ use crate::clients::size_limits::libraries::{MAY_BE_IGNORED, is_for_jvm};
 use crate::clients::size_limits::mention::{KEY, Mention};
 use crate::clients::size_limits::mentions;
 use crate::clients::size_limits::owner::Owner;
-use crate::shared::limit_names::{Name, REQUEST};
 use crate::shared::prelude::*;
-use crate::shared::program::Entry;
+use crate::shared::programs::limit_names::{Name, REQUEST};
+use crate::shared::programs::program::Entry;
 use kraftlint_knowledge::neighbour::variables::bare;
 use kraftlint_model::clients::size_limits::ForeignKey;
 

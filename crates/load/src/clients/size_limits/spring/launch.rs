@@ -1,8 +1,8 @@
 //! What a Spring application gets from outside its files, and which profiles are on then.
 
-use crate::shared::dockerfiles;
+use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
-use crate::shared::program::Entry;
+use crate::shared::programs::program::Entry;
 use kraftlint_knowledge::neighbour::variables::bare;
 use kraftlint_reading::compose::{Build, Start, Starts};
 

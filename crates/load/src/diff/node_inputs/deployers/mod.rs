@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use super::files::Opener;
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
-use crate::shared::signs::OPERATOR_KINDS;
+use crate::shared::search::kafka_signs::OPERATOR_KINDS;
 use kraftlint_model::Platform;
 use kraftlint_model::diff::node_inputs::{Part, Parts, Takes};
 

@@ -8,7 +8,7 @@ use crate::diff::node_inputs::unrelated::Unrelated;
 use crate::platform::kubernetes::kustomize::{components, entries};
 use crate::platform::kubernetes::objects::{Object, Objects, is_kustomization};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};
 
 /// These say when and how patiently something is applied, or they are for people.

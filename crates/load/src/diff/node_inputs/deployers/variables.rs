@@ -3,9 +3,9 @@
 //! The plan compares what Compose makes of that file. It cannot tell what a variable does in a command such as
 //! `docker compose -p "$PROJECT" up`, so a change to that variable needs a review.
 
-use crate::shared::dotenv_loaders::DotenvLoaders;
+use crate::shared::compose::dotenv_loaders::DotenvLoaders;
 use crate::shared::prelude::*;
-use crate::shared::references::is_in_name;
+use crate::shared::search::variable_references::is_in_name;
 use kraftlint_reading::dotenv;
 use kraftlint_reading::source::role_of;
 

@@ -2,7 +2,7 @@
 
 use crate::diff::node_inputs::harmless_options::{self, GAP};
 use crate::shared::prelude::*;
-use crate::shared::references::is_in_name;
+use crate::shared::search::variable_references::is_in_name;
 use kraftlint_reading::comments;
 use kraftlint_reading::source::{Role, is_makefile, role_of};
 

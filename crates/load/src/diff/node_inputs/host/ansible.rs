@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{add_file, add_marks, add_value, is_for_others, paths_of, starts};
 use crate::diff::node_inputs::files::Opener;
-use crate::shared::delivery::{Delivery, Item};
+use crate::shared::files::ansible_delivery::{Delivery, Item};
 use crate::shared::prelude::*;
 use kraftlint_model::diff::node_inputs::{Content, ENCRYPTED, Part, Parts, Takes};
 use kraftlint_model::diff::subject::Subject;

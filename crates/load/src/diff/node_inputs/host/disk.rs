@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::{add_file, is_for_others, paths_in, paths_of, starts};
 use crate::diff::node_inputs::files::Opener;
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
 use kraftlint_model::diff::node_inputs::{Parts, Takes};
 use kraftlint_reading::comments;
 use kraftlint_reading::source::is_cloud_config;
@@ -118,7 +118,7 @@ impl<'d> Disk<'d> {
         let reader = self.opener.reader;
         if node.starts.is_empty() {
             let name = reader.sources.name(unit).trim_end_matches(".service");
-            return signs::names_server(name) || reader.says(unit, &["kafka-server-start"]);
+            return kafka_signs::names_server(name) || reader.says(unit, &["kafka-server-start"]);
         }
         let mut scripts =
             node.starts.iter().map(|start| path::file_name(reader.sources.name(start.span.file)));
@@ -232,12 +232,12 @@ fn is_usual(file: &str) -> bool {
 fn is_of_package(file: &str) -> bool {
     match script::unit_of_drop_in(file) {
         Some(unit) => {
-            signs::names_server(unit.trim_end_matches(".service"))
+            kafka_signs::names_server(unit.trim_end_matches(".service"))
                 || unit.ends_with("confluent-server.service")
         }
         None => {
             matches!(path::file_name(path::parent(file)), "default" | "sysconfig")
-                && signs::names_server(file)
+                && kafka_signs::names_server(file)
         }
     }
 }

@@ -4,7 +4,7 @@ pub(super) mod ansible;
 pub(super) mod disk;
 mod starts;
 
-use crate::shared::delivery::Mark;
+use crate::shared::files::ansible_delivery::Mark;
 use crate::shared::prelude::*;
 use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};
 use kraftlint_model::diff::subject::{Route, Subject};

@@ -1,7 +1,7 @@
 //! The parts of a unit or a script that starts a node.
 
 use super::{add_marks, add_value};
-use crate::shared::delivery::Mark;
+use crate::shared::files::ansible_delivery::Mark;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::ServerStart;
 use kraftlint_model::diff::node_inputs::{Parts, Takes};

@@ -7,7 +7,7 @@ use super::variables::assignment;
 use super::wrappers::Wrappers;
 use crate::diff::node_inputs::harmless::Harmless;
 use crate::shared::prelude::*;
-use crate::shared::routines::PROJECT_NAME;
+use crate::shared::shell::routines::PROJECT_NAME;
 use kraftlint_model::Platform;
 use kraftlint_reading::compose::{CommandLine, is_default_file};
 use kraftlint_reading::words::is_listed;

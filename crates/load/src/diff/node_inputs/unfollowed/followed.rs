@@ -6,9 +6,9 @@ use super::compose::FILE_LIST;
 use super::data::removes;
 use super::statements::Statement;
 use crate::platform::kubernetes::objects::Objects;
-use crate::shared::pipelines;
 use crate::shared::prelude::*;
-use crate::shared::routines::Purpose;
+use crate::shared::shell::pipelines;
+use crate::shared::shell::routines::Purpose;
 use kraftlint_model::diff::unfollowed_lines::Reason;
 use kraftlint_reading::source::role_of;
 

@@ -14,9 +14,9 @@ mod wrappers;
 
 use super::harmless_options::{self, GAP};
 use crate::platform::kubernetes::objects::Objects;
-use crate::shared::code_search;
-use crate::shared::delivery::digest;
+use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
+use crate::shared::search::source_code;
 use assignments::Assignments;
 use compose::{Caller, Nodes, Projects};
 use data::DataNames;
@@ -83,7 +83,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> (Un
 
     // Most files of a large repository are code that has nothing to do with Kafka. Only a changed line in them can matter.
     let is_other_code =
-        |name: &String| by_name::is_source(name) && code_search::with_sign(reader, name).is_none();
+        |name: &String| by_name::is_source(name) && source_code::with_sign(reader, name).is_none();
     let (mut other_code, names): (Vec<_>, Vec<_>) = names.into_iter().partition(is_other_code);
     other_code.retain(|name| !reader.options.unchanged.has(name));
 

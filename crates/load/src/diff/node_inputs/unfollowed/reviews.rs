@@ -1,6 +1,6 @@
 //! Finds the comments that accept an edit which no rule can judge, in files of any format.
 
-use crate::shared::delivery::digest;
+use crate::shared::files::ansible_delivery::digest;
 use kraftlint_model::diff::unfollowed_lines::Review;
 use kraftlint_reading::source::MARK;
 

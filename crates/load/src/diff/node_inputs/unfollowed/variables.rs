@@ -1,8 +1,8 @@
 //! Plain variables, as most languages write them.
 
-use crate::shared::delivery::digest;
+use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
-use crate::shared::references::is_in_name;
+use crate::shared::search::variable_references::is_in_name;
 
 /// Longer values are not filled in, and a line grows by little more, so that variables cannot multiply.
 const LONGEST_VALUE: usize = 300;

@@ -1,7 +1,7 @@
 //! The functions of a shell that pass their arguments on to Compose, such as `dc() { docker compose "$@"; }`.
 
 use crate::shared::prelude::*;
-use crate::shared::references::is_in_name;
+use crate::shared::search::variable_references::is_in_name;
 use kraftlint_knowledge::script;
 
 /// The words that may stand before a command.

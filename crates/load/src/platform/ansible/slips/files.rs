@@ -5,14 +5,15 @@ use crate::platform::ansible::inventories::{self, Found};
 use crate::platform::ansible::repository::Repository;
 use crate::platform::ansible::{data, words};
 use crate::shared::prelude::*;
-use crate::shared::{signs, yaml_slips};
+use crate::shared::search::kafka_signs;
+use crate::shared::yaml::yaml_mistakes;
 use kraftlint_model::deployments::template_mistakes::{Mistake, Slip};
 
 /// Those in the files of an inventory.
 pub(in super::super) fn of_inventory(reader: &mut Reader<'_>, found: &Found) -> Vec<Slip> {
     let file = found.sign.file;
     let source = reader.sources.file(file);
-    let is_template = signs::lines(source.bytes()).any(|line| line.text.starts_with(['{', '%', '$']));
+    let is_template = kafka_signs::lines(source.bytes()).any(|line| line.text.starts_with(['{', '%', '$']));
     if is_template
         || by_name::is_sample(source.name())
         || !found.is_yaml && source.content().is_full_of_nuls()
@@ -41,12 +42,12 @@ pub(in super::super) fn of_inventory(reader: &mut Reader<'_>, found: &Found) -> 
 pub(in super::super) fn is_for_kafka(reader: &Reader<'_>, found: &Found, is_only: bool) -> bool {
     let source = reader.sources.file(found.sign.file);
     let name = reader.names.below_root(source.name());
-    let has_nodes = |text: &str| signs::says_kafka(text) || text.contains("broker");
+    let has_nodes = |text: &str| kafka_signs::says_kafka(text) || text.contains("broker");
     let is_payload = name.split('/').any(|part| matches!(part, "files" | "templates"));
 
     !is_payload
         && inventories::has_usual_path(name)
-        && (is_only || signs::lines(source.bytes()).any(|line| has_nodes(line.text)))
+        && (is_only || kafka_signs::lines(source.bytes()).any(|line| has_nodes(line.text)))
 }
 
 /// Those in a file of plays, tasks or variables.
@@ -64,15 +65,15 @@ pub(super) fn of_yaml(repository: &mut Repository<'_, '_>, file: FileId) -> Vec<
 
 fn in_yaml(reader: &Reader<'_>, file: FileId) -> Vec<Slip> {
     if let Some(slip) =
-        utf16(&reader.sources, file).or_else(|| yaml_slips::invalid_byte(&reader.sources, file))
+        utf16(&reader.sources, file).or_else(|| yaml_mistakes::invalid_byte(&reader.sources, file))
     {
         return vec![slip];
     }
 
     let tree = reader.yaml(file);
-    match yaml_slips::syntax_error(&tree).or_else(|| second_document(&tree)) {
+    match yaml_mistakes::syntax_error(&tree).or_else(|| second_document(&tree)) {
         Some(slip) => vec![slip],
-        None => yaml_slips::repeated_keys(&tree),
+        None => yaml_mistakes::repeated_keys(&tree),
     }
 }
 

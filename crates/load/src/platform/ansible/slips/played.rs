@@ -7,7 +7,7 @@ use crate::platform::ansible::repository::Goal;
 use crate::platform::ansible::run::Run;
 use crate::platform::ansible::setup::Setup;
 use crate::shared::prelude::*;
-use crate::shared::signs::says_kafka;
+use crate::shared::search::kafka_signs::says_kafka;
 use kraftlint_model::deployments::template_mistakes::{Mistake, Slip};
 
 /// Those of a finished run.

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::platform::ansible::run::Run;
 use crate::platform::ansible::variables::{Layer, is_set_by_ansible};
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::spelling;
 use kraftlint_model::deployments::template_mistakes::{Mistake, NameKind, Slip};
 use kraftlint_reading::jinja::{Missing, Value};
@@ -109,7 +109,7 @@ pub(super) fn misspelt(run: &Run<'_, '_, '_>, hosts: &[usize], files: &BTreeSet<
 
 /// The words between braces.
 fn in_tags(text: &[u8]) -> impl Iterator<Item = &str> {
-    let tags = signs::lines(text).flat_map(|line| line.text.split('{').skip(1));
+    let tags = kafka_signs::lines(text).flat_map(|line| line.text.split('{').skip(1));
     let insides = tags.filter_map(|rest| rest.split('}').next());
     insides.flat_map(|inside| inside.split(|c: char| !c.is_alphanumeric() && c != '_'))
 }

@@ -2,7 +2,7 @@
 
 use super::paths::Paths;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_reading::source::Glob;
 
 /// A larger set is not followed.

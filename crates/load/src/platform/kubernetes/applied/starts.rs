@@ -7,7 +7,7 @@ use super::super::substitution::is_plain;
 use super::application_sets::{self, Parameters};
 use super::paths::Paths;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_model::kubernetes::applied::{Applier, Deployer};
 use kraftlint_reading::source::Glob;
 

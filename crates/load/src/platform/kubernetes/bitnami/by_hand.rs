@@ -2,8 +2,8 @@
 
 use super::super::installs::{Chart, Install};
 use crate::shared::prelude::*;
-use crate::shared::signs;
-use crate::shared::value::Value;
+use crate::shared::search::kafka_signs;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::bitnami_chart::{self, Instead, Version};
 use kraftlint_model::ChartValue;
 
@@ -52,7 +52,7 @@ pub(super) fn install(reader: &Reader<'_>, name: &str, file: FileId) -> Option<I
 /// Do the values show that a chart which is not here is this one? It may come from a mirror.
 pub(super) fn is_recognised(install: &Install) -> bool {
     match &install.chart {
-        Chart::Local(name) => signs::names_server(name) && is_sure(&install.values),
+        Chart::Local(name) => kafka_signs::names_server(name) && is_sure(&install.values),
         _ => is_sure(&install.values) || fits_chart(install.name.as_deref().unwrap_or(""), &install.values),
     }
 }
@@ -67,7 +67,8 @@ fn is_sure(values: &Value) -> bool {
 fn fits_chart(name: &str, values: &Value) -> bool {
     let has_any = |keys: &[&str]| keys.iter().any(|key| values.has(key));
     let stem = path::file_name(name).split('.').next().unwrap_or(name).replace("values", "");
-    let says_kafka = signs::names_server(&stem) || values.has("kraft") || values.has("listeners.client");
+    let says_kafka =
+        kafka_signs::names_server(&stem) || values.has("kraft") || values.has("listeners.client");
     let has_settings = values.walk().any(|(key, value)| has_setting(key) || has_setting(value.as_str()));
     if !(has_any(&RARE) || (has_any(&USUAL) && (says_kafka || has_settings))) {
         return false;

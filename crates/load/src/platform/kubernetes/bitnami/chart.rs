@@ -6,7 +6,7 @@ use super::listeners::{self, Purpose};
 use super::settings;
 use super::values::{Role, Values, is_empty, joined, made, printed};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::bitnami_chart;
 use kraftlint_knowledge::image::{Family, of_family};
 use kraftlint_knowledge::kubernetes::POD_NAME_LABEL;

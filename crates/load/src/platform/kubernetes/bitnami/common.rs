@@ -3,7 +3,7 @@
 use super::super::installs::tree::scalar;
 use super::lines;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 
 /// What two values have in common, with holes for the rest.
 pub(super) fn common(one: &Value, other: &Value) -> Value {

@@ -7,7 +7,7 @@ use super::lines::Lines;
 use super::listeners::OWN_ADDRESS;
 use super::values::made;
 use crate::shared::prelude::*;
-use crate::shared::value::{MISSING, Value};
+use crate::shared::yaml::value::{MISSING, Value};
 use kraftlint_reading::container::MountKind;
 use kraftlint_reading::text::HOLE;
 

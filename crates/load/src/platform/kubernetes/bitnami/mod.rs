@@ -22,7 +22,7 @@ use super::objects::{ChartInput, Made, Object, Objects};
 use super::workload::Workload;
 use crate::platform::copies;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::bitnami_chart::{self, Version};
 use kraftlint_model::kubernetes::applied::ReleaseName;
 use kraftlint_model::{BitnamiRelease, ChartValue, Lack, Variant, VariantKind};

@@ -5,7 +5,7 @@ use super::lines::Lines;
 use super::listeners;
 use super::values::{Role, Values, joined, made, printed};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::bitnami_chart::{SETTINGS_OF_22, Version};
 use kraftlint_knowledge::image::{Family, of_family};
 

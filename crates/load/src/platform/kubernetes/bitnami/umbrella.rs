@@ -3,7 +3,7 @@
 use super::super::dependencies::{is_bitnami_kafka, is_enabled, key};
 use super::super::installs::{Chart, Install, tree};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::bitnami_chart::is_path_as_key;
 
 pub(super) struct Umbrella {

@@ -4,7 +4,7 @@ use std::cell::Cell;
 
 use super::super::installs::Install;
 use crate::shared::prelude::*;
-use crate::shared::value::{MISSING, Value};
+use crate::shared::yaml::value::{MISSING, Value};
 use kraftlint_knowledge::bitnami_chart::{self, Version};
 use kraftlint_knowledge::schema::Type;
 use kraftlint_reading::budget::Limit;

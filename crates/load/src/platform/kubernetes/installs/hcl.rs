@@ -4,7 +4,7 @@
 //! the [`FUNCTIONS`] is a mapping with one key, such as `file()`, for its first argument.
 
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::schema::Type;
 
 /// The functions that give the values of a release.

@@ -3,7 +3,7 @@
 use super::super::objects::Installer;
 use super::tree;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::bitnami_chart::is_repository;
 use kraftlint_model::kubernetes::applied::Deployer;
 use kraftlint_reading::text::HOLE;

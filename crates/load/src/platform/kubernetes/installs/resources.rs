@@ -6,7 +6,7 @@ use super::super::objects::{Object, Objects};
 use super::install::{Chart, Install};
 use super::tree::{self, scalar};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 
 /// The objects to which a release may refer, by kind and name, each with its folder.
 type Named<'o> = HashMap<(&'o str, &'o str), Vec<(&'o str, &'o Object)>>;

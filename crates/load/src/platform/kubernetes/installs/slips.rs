@@ -2,8 +2,8 @@
 
 use super::install::Install;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
-use crate::shared::yaml_slips;
+use crate::shared::yaml::value::Value;
+use crate::shared::yaml::yaml_mistakes;
 use kraftlint_model::deployments::template_mistakes::{Mistake, Slip, Slips};
 use kraftlint_reading::source::{Content, role_of};
 use kraftlint_reading::yaml;
@@ -44,8 +44,8 @@ fn in_file(reader: &Reader<'_>, file: FileId) -> Vec<Slip> {
 }
 
 fn in_tree(tree: &Tree) -> Vec<Slip> {
-    let Some(error) = yaml_slips::syntax_error(tree) else {
-        return if tree.source().contains("{%") { Vec::new() } else { yaml_slips::repeated_keys(tree) };
+    let Some(error) = yaml_mistakes::syntax_error(tree) else {
+        return if tree.source().contains("{%") { Vec::new() } else { yaml_mistakes::repeated_keys(tree) };
     };
 
     // A tag may break its own line, and the next one.
@@ -62,7 +62,7 @@ fn in_tree(tree: &Tree) -> Vec<Slip> {
 fn inline(reader: &Reader<'_>, values: &Value) -> Vec<Slip> {
     match values {
         Value::Map(_, place) if role_of(reader.sources.name(place.file)) == Some(Role::Yaml) => {
-            let all = yaml_slips::repeated_keys(&reader.yaml(place.file));
+            let all = yaml_mistakes::repeated_keys(&reader.yaml(place.file));
             all.into_iter().filter(|slip| place.contains(slip.span)).collect()
         }
         Value::Scalar(text, _) if text.known().is_some() => in_text(text),

@@ -2,7 +2,7 @@
 
 use super::install::{Chart, Install};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 
 pub(super) fn find(reader: &mut Reader<'_>, file: FileId) -> Vec<Install> {
     let folder = path::parent(reader.sources.name(file)).to_owned();

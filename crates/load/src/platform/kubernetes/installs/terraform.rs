@@ -2,9 +2,9 @@
 
 use super::install::{Chart, Install};
 use super::{hcl, tree};
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 
 pub(super) fn find(reader: &mut Reader<'_>) -> Vec<Install> {
     let files = reader.files;

@@ -1,8 +1,8 @@
 //! Builds and merges values, as Helm does.
 
 use crate::shared::prelude::*;
-use crate::shared::references::without_references;
-use crate::shared::value::Value;
+use crate::shared::search::variable_references::without_references;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::schema::Type;
 use kraftlint_reading::source::Content;
 use kraftlint_reading::{jinja, yaml};

@@ -6,7 +6,7 @@ use super::members::{MAX_PODS, Members, Pod, Settings, protocol};
 use super::resource::{Found, Named, overrides};
 use super::topics;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::image;
 use kraftlint_model::Operator;
 use kraftlint_reading::text::HOLE;

@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use super::resource::{self, Found, Named};
 use crate::shared::prelude::*;
-use crate::shared::program::by_kind;
-use crate::shared::references::without_references;
-use crate::shared::value::{MISSING, Value};
+use crate::shared::programs::program::by_kind;
+use crate::shared::search::variable_references::without_references;
+use crate::shared::yaml::value::{MISSING, Value};
 use kraftlint_knowledge::kafka::catalog::Scope;
 use kraftlint_knowledge::neighbour::clients::ClientSetting;
 use kraftlint_knowledge::neighbour::topic_keys::topic_of_connector;

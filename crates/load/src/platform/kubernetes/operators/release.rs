@@ -2,7 +2,7 @@
 
 use super::super::objects::Objects;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 
 /// The names by which files install an operator.
 pub(crate) struct Names {

@@ -5,7 +5,7 @@ use super::super::groups::Group;
 use super::super::objects::Object;
 use super::super::substitution;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_model::DeploymentRef;
 
 pub(super) struct Found<'m> {

@@ -9,7 +9,7 @@ use super::super::substitution;
 use super::kinds;
 use super::resource::settings;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::schema;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::kubernetes::strimzi_details::StrimziDetails;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::super::objects::Objects;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_model::{Resource, StrimziClient, StrimziCluster};
 
 /// How the name of the Service for the internal listeners ends.

@@ -2,7 +2,7 @@
 
 use super::resource::Found;
 use super::strimzi_pools::Pools;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_model::kubernetes::strimzi_details::{
     BrokerEntry, ListenerHosts, StorageField, StorageGap, StrimziDetails,
 };

@@ -14,7 +14,7 @@ use super::strimzi_details;
 use super::strimzi_pools::{self, Pools, label};
 use super::topics;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::strimzi::Release;
 use kraftlint_model::kubernetes::strimzi_details::StrimziDetails;
 use kraftlint_model::{Operator, Platform, Pool, StrimziCluster};

@@ -9,7 +9,7 @@ use super::members::MAX_PODS;
 use super::resource::{Found, Named};
 use super::strimzi::Resource;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::Pool;
 

@@ -10,7 +10,7 @@ use super::trace_chart::Document;
 use super::values::{self, Values};
 use super::{capabilities, copy, documents, random};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_model::{Variant, VariantKind};
 use kraftlint_reading::source::render::{Call, Job};
 use kraftlint_reading::text::HOLE;

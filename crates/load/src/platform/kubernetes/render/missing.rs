@@ -7,8 +7,8 @@ use super::super::dependencies::{is_bitnami_kafka, is_enabled};
 use super::package::{Missing, Package};
 use super::{Rendered, template};
 use crate::shared::prelude::*;
-use crate::shared::signs::names_server;
-use crate::shared::value::Value;
+use crate::shared::search::kafka_signs::names_server;
+use crate::shared::yaml::value::Value;
 
 /// Each takes another call of Helm.
 const MOST_SKIPPED: usize = 64;

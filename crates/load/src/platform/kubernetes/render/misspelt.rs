@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::package::Package;
 use super::template;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::helm::is_typo;
 use kraftlint_model::MisspeltValue;
 

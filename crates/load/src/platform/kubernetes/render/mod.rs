@@ -28,7 +28,7 @@ use super::charts::Charts;
 use super::installs;
 use super::kustomize::Overlays;
 use super::objects::{Made, Objects};
-use crate::shared::directives::directives;
+use crate::shared::files::ignore_comments::directives;
 use crate::shared::prelude::*;
 use kraftlint_model::{ChartNotes, Form, Unread, Variant};
 

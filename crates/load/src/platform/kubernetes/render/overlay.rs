@@ -8,8 +8,8 @@ use super::overlay_copy::Overlay;
 use super::trace_overlay::Patches;
 use super::{Rendered, documents};
 use crate::shared::prelude::*;
-use crate::shared::signs;
-use crate::shared::value::Value;
+use crate::shared::search::kafka_signs;
+use crate::shared::yaml::value::Value;
 use kraftlint_model::{Variant, VariantKind};
 use kraftlint_reading::source::native;
 
@@ -83,9 +83,9 @@ fn is_mere_list(overlay: &Overlay, root: &Value) -> bool {
 /// `charts` has the names of the folders with a chart for Kafka.
 fn deploys_kafka(reader: &Reader<'_>, overlay: &Overlay, charts: &HashSet<&str>) -> bool {
     let installs_chart = |file: &FileId| {
-        let mut pairs = signs::lines(reader.sources.file(*file).bytes()).filter_map(|line| line.pair());
+        let mut pairs = kafka_signs::lines(reader.sources.file(*file).bytes()).filter_map(|line| line.pair());
         pairs.any(|(key, name)| match key {
-            "chart" if signs::names_server(name) => true,
+            "chart" if kafka_signs::names_server(name) => true,
             "chart" | "path" => !name.is_empty() && charts.contains(path::file_name(name)),
             _ => false,
         })

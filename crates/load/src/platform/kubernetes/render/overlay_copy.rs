@@ -13,7 +13,7 @@ use super::overlay_fields::{self, KUSTOMIZATION, Reference, Shape, TRANSFORMER, 
 use super::plain_yaml;
 use super::trace_overlay::{Kustomization, embedded};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_reading::source::render::{Call, Job};
 
 /// An overlay may include this many kustomizations, also the same one several times.

@@ -6,7 +6,7 @@ use super::super::dependencies;
 use super::copy::{self, Size};
 use super::{random, values};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 
 /// The folder of the chart in the copy.
 pub(super) const FOLDER: &str = "chart";

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use serde_json::Value as Json;
 
 use crate::shared::prelude::*;
-use crate::shared::yaml_fields;
+use crate::shared::yaml::yaml_fields;
 use kraftlint_knowledge::schema::{self, Type};
 use kraftlint_reading::yaml::{Kind, NodeId, Plain, Problem};
 

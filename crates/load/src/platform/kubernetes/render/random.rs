@@ -1,7 +1,7 @@
 //! Values that a chart draws at random: those that differ between two runs.
 
 use crate::shared::prelude::*;
-use crate::shared::yaml_fields;
+use crate::shared::yaml::yaml_fields;
 use kraftlint_reading::source::Content;
 use kraftlint_reading::text::HOLE;
 use kraftlint_reading::yaml::{self, Kind};

@@ -8,7 +8,7 @@ use super::super::objects::Installer;
 use super::package::open;
 use super::values;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::schema::Type;
 use kraftlint_model::kubernetes::applied::ReleaseName;
 

@@ -7,7 +7,7 @@ use super::template::{Block, Definitions, Part};
 use super::trace_helper;
 use super::values::{Leaf, Values};
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_reading::source::render::Origin;
 
 /// The most pairs of a line and a block that are compared for one document.

@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::super::objects::Object;
 use super::template;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_reading::source::Content;
 use kraftlint_reading::source::render::Origin;
 use kraftlint_reading::yaml;

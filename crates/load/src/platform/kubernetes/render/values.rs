@@ -4,7 +4,7 @@ use serde_json::Value as Json;
 
 use super::plain_yaml;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use kraftlint_knowledge::schema::Type;
 use kraftlint_reading::text::HOLE;
 

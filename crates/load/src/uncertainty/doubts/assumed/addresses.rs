@@ -2,7 +2,7 @@
 
 use crate::group::grouping;
 use crate::shared::prelude::*;
-use crate::shared::search::Search;
+use crate::shared::search::name_uses::Search;
 use kraftlint_model::Clusters;
 use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
 

@@ -1,7 +1,7 @@
 //! That a cluster has no brokers but those in the files. The voters only list its controllers.
 
 use crate::shared::prelude::*;
-use crate::shared::search::Search;
+use crate::shared::search::name_uses::Search;
 use kraftlint_model::Clusters;
 use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
 

@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 
 use crate::shared::prelude::*;
-use crate::shared::search::Search;
+use crate::shared::search::name_uses::Search;
 use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::text::Holes as _;

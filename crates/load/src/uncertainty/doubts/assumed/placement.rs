@@ -1,6 +1,6 @@
 //! That a node gets the files that it was read with.
 
-use crate::shared::search::Search;
+use crate::shared::search::name_uses::Search;
 use kraftlint_knowledge::kafka::setting::Origin;
 use kraftlint_model::uncertainty::doubts::{About, Cause, Doubt, Doubts, Target};
 use kraftlint_model::{Aspect, BuildSource, Clusters, Model, Node};

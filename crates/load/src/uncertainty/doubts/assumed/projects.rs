@@ -1,7 +1,7 @@
 //! That the compose files of a project are started together, and in this order.
 
 use crate::shared::prelude::*;
-use crate::shared::search::Search;
+use crate::shared::search::name_uses::Search;
 use kraftlint_model::Clusters;
 use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
 

@@ -1,8 +1,8 @@
 //! That a node runs with settings which only stand in for a file that was not read. They give warnings at most, and never "ok".
 
-use crate::shared::assumed::Provisional;
+use crate::shared::files::assumed::Provisional;
 use crate::shared::prelude::*;
-use crate::shared::search::Search;
+use crate::shared::search::name_uses::Search;
 use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
 use kraftlint_model::{Aspect, Clusters};
 

@@ -1,7 +1,7 @@
 //! That a node, a client or a neighbour has no settings but those in the files.
 
 use crate::shared::prelude::*;
-use crate::shared::search::Search;
+use crate::shared::search::name_uses::Search;
 use kraftlint_knowledge::kafka::catalog::{self, Scope};
 use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Program, Target};
 use kraftlint_model::{Cluster, Clusters};

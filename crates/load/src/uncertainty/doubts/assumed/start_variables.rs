@@ -1,11 +1,11 @@
 //! That a variable of a compose file keeps its value, although the command that starts the project may give it another one.
 
-use crate::shared::compose_calls::ComposeCall;
-use crate::shared::known_starts;
-use crate::shared::plain_values::{self, CallIndex, KnownStarts, Source, Usage};
+use crate::shared::compose::compose_calls::ComposeCall;
+use crate::shared::compose::known_starts;
+use crate::shared::compose::plain_values::{self, CallIndex, KnownStarts, Source, Usage};
 use crate::shared::prelude::*;
-use crate::shared::resolved::variables::Value;
-use crate::shared::search::Search;
+use crate::shared::search::name_uses::Search;
+use crate::shared::shell::resolved::variables::Value;
 use kraftlint_model::DeploymentRef;
 use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
 use kraftlint_reading::compose::{Basis, Starts};

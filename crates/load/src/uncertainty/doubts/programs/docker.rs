@@ -2,7 +2,7 @@
 
 use super::edits;
 use crate::shared::prelude::*;
-use crate::shared::resolved::BareCommand;
+use crate::shared::shell::resolved::BareCommand;
 use crate::uncertainty::doubts::notes::{Aspect, Cause, Notes, Whom};
 use kraftlint_reading::text::HOLE;
 

@@ -1,7 +1,7 @@
 //! Commands and tasks that write the settings of nodes.
 
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
+use crate::shared::yaml::value::Value;
 use crate::uncertainty::doubts::keys;
 use crate::uncertainty::doubts::notes::{Aspect, Cause, Notes, Whom};
 use kraftlint_model::uncertainty::doubts::KEYS;

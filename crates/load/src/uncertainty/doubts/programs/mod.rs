@@ -10,7 +10,7 @@ mod workloads;
 use super::notes::{Aspect, Cause, Notes, Whom};
 use crate::platform::kubernetes::commands::Call;
 use crate::shared::prelude::*;
-use crate::shared::resolved::BareCommand;
+use crate::shared::shell::resolved::BareCommand;
 use kraftlint_model::scripts::commands::Origin;
 use kraftlint_reading::text::HOLE;
 

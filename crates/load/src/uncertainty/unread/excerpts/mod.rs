@@ -9,7 +9,7 @@ mod values;
 use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
 use kraftlint_model::{Excerpt, Form};
 use kraftlint_reading::jinja;
 use kraftlint_reading::text::Encoding;
@@ -65,7 +65,7 @@ fn open_files(reader: &Reader<'_>, model: &Model) -> BTreeMap<FileId, Option<Nod
         for file in sources.ids() {
             let is_of_chart =
                 path::folders_above(sources.name(file)).any(|folder| of_charts.contains(folder));
-            if is_of_chart && signs::server_settings(sources.file(file).bytes()).is_some() {
+            if is_of_chart && kafka_signs::server_settings(sources.file(file).bytes()).is_some() {
                 files.insert(file, first_nodes.get(&file).copied());
             }
         }
@@ -104,7 +104,7 @@ fn in_file(
 ) -> Vec<Excerpt> {
     let (name, text) = (reader.sources.name(file), text_of(reader, file));
     let has_line =
-        |start: &str| signs::lines(text.as_str().as_bytes()).any(|line| line.text.starts_with(start));
+        |start: &str| kafka_signs::lines(text.as_str().as_bytes()).any(|line| line.text.starts_with(start));
     let has_services = has_line("services:") && !has_line("profiles:");
 
     let mut found = Vec::new();

@@ -6,7 +6,7 @@
 use super::tags::{self, Covered, STATEMENT, Turn};
 use super::values::{self, Mention};
 use crate::shared::prelude::*;
-use crate::shared::signs::{self, Line};
+use crate::shared::search::kafka_signs::{self, Line};
 
 /// Every setting is compared with every branch, so a file with more is left alone.
 const MOST_SETTINGS: usize = 256;
@@ -82,7 +82,7 @@ fn part_at(place: &Place, entries: &[Entry]) -> Part {
 }
 
 fn entries(file: &Text, covered: &Covered) -> Option<Vec<Entry>> {
-    let lines = Vec::from_iter(signs::lines(covered.text.as_bytes()));
+    let lines = Vec::from_iter(kafka_signs::lines(covered.text.as_bytes()));
     let mut turns = covered.turns.iter().peekable();
     let (mut place, mut sections, mut found) = (Place::default(), Sections::default(), Vec::new());
 

@@ -3,8 +3,8 @@
 use std::cell::OnceCell;
 
 use crate::shared::prelude::*;
-use crate::shared::search::Search;
-use crate::shared::signs;
+use crate::shared::search::kafka_signs;
+use crate::shared::search::name_uses::Search;
 
 pub(super) struct Surroundings<'a> {
     search: Search<'a>,
@@ -69,12 +69,12 @@ impl<'a> Surroundings<'a> {
         };
         let (target, same) = (format!(":{port}"), format!("{port}:{port}"));
 
-        let publishes = |line: signs::Line<'_>| match line.pair() {
+        let publishes = |line: kafka_signs::Line<'_>| match line.pair() {
             Some(("target" | "to" | "internal", value)) => value.parse() == Ok(port),
             Some(("hostPort" | "nodePort", _)) => true,
             _ => line.text.contains(&target) && !line.text.contains(&same) && !line.text.contains("://"),
         };
-        signs::lines(self.search.reader.sources.file(node.anchor.file).bytes()).any(publishes)
+        kafka_signs::lines(self.search.reader.sources.file(node.anchor.file).bytes()).any(publishes)
             || self.forwarding.get_or_init(|| self.find_forwarding()).contains(node.folder.as_str())
     }
 
@@ -88,7 +88,7 @@ impl<'a> Surroundings<'a> {
 
 /// A headless Service forwards nothing.
 fn changes_port(service: &[u8]) -> bool {
-    let pairs = Vec::from_iter(signs::lines(service).filter_map(|line| line.pair()));
+    let pairs = Vec::from_iter(kafka_signs::lines(service).filter_map(|line| line.pair()));
     let ports: HashSet<&str> =
         pairs.iter().filter(|(key, _)| *key == "port").map(|(_, port)| *port).collect();
     !pairs.contains(&("clusterIP", "None"))

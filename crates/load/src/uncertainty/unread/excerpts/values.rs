@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::tags::{STATEMENT, VALUE};
 use crate::shared::prelude::*;
-use crate::shared::signs::Line;
+use crate::shared::search::kafka_signs::Line;
 use kraftlint_knowledge::image::variable::without_prefix;
 use kraftlint_knowledge::kafka::placeholder;
 

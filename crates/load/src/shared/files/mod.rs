@@ -1,0 +1,12 @@
+//! The `Reader`, which opens and parses each file once, and what it remembers about files.
+
+pub(crate) mod ansible_delivery;
+pub(crate) mod assumed;
+pub(crate) mod examples;
+pub(crate) mod full_of_nuls;
+pub(crate) mod ignore_comments;
+pub(crate) mod load_log;
+pub(crate) mod node_names;
+pub(crate) mod reader;
+pub(crate) mod rendered;
+pub(crate) mod setup_folders;

@@ -1,0 +1,8 @@
+//! Searches in text that no parser reads, or in all files at once.
+
+pub(crate) mod addresses;
+pub(crate) mod kafka_signs;
+pub(crate) mod name_uses;
+pub(crate) mod source_code;
+pub(crate) mod variable_references;
+pub(crate) mod without_comments;
