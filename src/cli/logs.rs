@@ -16,7 +16,7 @@ use crate::output::text::{Audience, tame};
 use crate::output::{self, Options, count, plain};
 use crate::paths::{is_named_like_log, may_be_log};
 use kraftlint_checks::diagnostic::{Baseline, Code, Diagnostic, Severity};
-use kraftlint_checks::log::{KnownLine, SizeLimits, faults_in};
+use kraftlint_checks::logs::{KnownLine, SizeLimits, faults_in};
 use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::Detail;
 use kraftlint_reading::hash::HashSet;

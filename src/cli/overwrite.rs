@@ -8,7 +8,7 @@ use same_file::is_same_file;
 
 use super::Failure;
 use crate::input::Input;
-use kraftlint_checks::log::without_colours;
+use kraftlint_checks::logs::without_colours;
 use kraftlint_checks::report::Report;
 use kraftlint_reading::by_name;
 

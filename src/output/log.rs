@@ -6,7 +6,7 @@ use super::text::{Audience, tamed};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, concise, count, plain};
 use kraftlint_checks::diagnostic::{Code, Diagnostic, Severity};
-use kraftlint_checks::log::{
+use kraftlint_checks::logs::{
     KnownLine, LogMask, OpenCauses, SizeLimits, TooLarge, findings_behind, open_causes, without_colours,
 };
 use kraftlint_checks::report::Report;

@@ -7,7 +7,7 @@ use crate::output::html::{Controls as _, prose};
 use crate::output::xml::text;
 use crate::output::{self, Options, plain};
 use kraftlint_checks::diagnostic::Severity;
-use kraftlint_checks::log::{SizeLimits, faults_in, findings_behind};
+use kraftlint_checks::logs::{SizeLimits, faults_in, findings_behind};
 use kraftlint_checks::report::Report;
 use kraftlint_reading::source::Span;
 

@@ -4,9 +4,10 @@
 //!
 //! - `base` has the types and lookups that rules share.
 //! - `rules` has the rules, with a folder for each theme.
-//! - `run` calls the rules, assesses their findings and builds the report. Start with `run/examine.rs`.
+//! - `run` calls the rules, assesses their findings and builds the report. Start with `run/pipeline.rs`.
 
 mod base;
+pub mod logs;
 mod rules;
 mod run;
 
@@ -14,9 +15,8 @@ pub use base::context::health::Health;
 pub use base::context::revision::Revision;
 pub use base::english::join_names;
 pub use base::{diagnostic, nested, path_base, policy, report, settings};
-pub use run::examine::{examine, examine_since, survey};
-pub use run::log;
-pub use run::passed_secrets::{hide_passed_secrets, hide_secret_variables, hide_secrets_of};
+pub use run::pipeline::{examine, examine_since, survey};
+pub use run::report::passed_secrets::{hide_passed_secrets, hide_secret_variables, hide_secrets_of};
 
 /// What `kraftlint changes` makes its plan of.
 pub mod rollout {
@@ -28,7 +28,7 @@ pub mod rollout {
     pub use crate::rules::changes::fault_repaired::is_harmless_repair;
     pub use crate::rules::changes::no_effect::created_topics::is_topic_edit;
     pub use crate::rules::changes::rollout::Outage;
-    pub use crate::run::unparsed::Comparable;
+    pub use crate::run::passes::unparsed::Comparable;
 }
 
 /// What `kraftlint state` makes its script of.

@@ -6,7 +6,7 @@ use super::pattern::Pattern;
 use super::piece::{Kind, Piece};
 use super::shape::{PROMPT, Shape};
 use super::{MOST_PIECES, commands, restarts, yaml};
-use kraftlint_checks::log::faults_in;
+use kraftlint_checks::logs::faults_in;
 use kraftlint_checks::report::Report;
 use kraftlint_model::uncertainty::doubts::{About, Doubt};
 

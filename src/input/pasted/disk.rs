@@ -8,7 +8,7 @@ use super::file::File;
 use super::{Log, Paste, split, trace};
 use crate::failure::Failure;
 use kraftlint_checks::Revision;
-use kraftlint_checks::log::{KnownLine, faults_in};
+use kraftlint_checks::logs::{KnownLine, faults_in};
 use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::Settings;
 use kraftlint_reading::sort::Order as _;

@@ -5,7 +5,7 @@ use super::piece::Kind;
 use super::shape::Shape;
 use super::{assemble, blocks, is_one_file, lines, names, read_lines, readable};
 use crate::config;
-use kraftlint_checks::log::faults_in;
+use kraftlint_checks::logs::faults_in;
 use kraftlint_checks::report::Report;
 use kraftlint_reading::source::{Content, Role, path, role_of, role_of_text};
 

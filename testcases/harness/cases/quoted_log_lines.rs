@@ -5,7 +5,7 @@ use std::fs;
 use kraftlint::for_tests;
 use kraftlint::output::Options;
 use kraftlint_checks::diagnostic::code::META;
-use kraftlint_checks::log::faults_in;
+use kraftlint_checks::logs::faults_in;
 use libtest_mimic::Trial;
 
 use crate::harness::support::folders::empty;

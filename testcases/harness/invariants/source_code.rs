@@ -132,8 +132,8 @@ fn order_of_stages(complaints: &mut Complaints) {
 fn bytes_in_checks(complaints: &mut Complaints) {
     let files = ["sources.file(", "sources.text("];
     let homes = "rules/syntax/ base/advice/new_lines.rs base/advice/yaml_lines.rs base/diagnostic/ \
-        run/directives.rs run/filled_in.rs run/ignored.rs run/log/terms.rs run/report/ \
-        run/suppression.rs run/unfilled.rs run/variants/";
+        run/suppress/ignore_comments.rs run/passes/installer_placeholders.rs run/suppress/ignore_settings.rs logs/terms.rs run/report/ \
+        run/suppress/unused_ignores.rs run/passes/dotenv_placeholders.rs run/report/variants/";
     // These make an id from the files, or look at how one value is written.
     let rest = "rules/identity/missing_cluster_id.rs rules/files/partly_seen/mod.rs \
         rules/platform/kubernetes/pod_name_as_id.rs rules/platform/kubernetes/pod_names.rs \
@@ -187,7 +187,7 @@ fn platforms_in_checks(complaints: &mut Complaints) {
         network_policies( platform::kubernetes platform::docker";
     // `run/` calls the checks of platforms. `unread.rs` has another `Form`: that of a file.
     let homes = "rules/platform/ base/platform/ base/wording/ \
-        run/examine.rs run/founding/ run/table.rs rules/files/unread.rs";
+        run/pipeline.rs run/checklist/ run/table.rs rules/files/unread.rs";
     // Most of these know that a Service may lead to several pods, or to another port.
     let rest = "rules/address/advertised/own_port.rs rules/address/unbindable_listener.rs \
         rules/clients/bootstrap/mod.rs rules/clients/protocol_mismatch/mod.rs \

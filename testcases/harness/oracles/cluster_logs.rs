@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use kraftlint_checks::log::{faults, faults_in};
+use kraftlint_checks::logs::{faults, faults_in};
 use libtest_mimic::Trial;
 use serde_json::Value;
 

@@ -1,6 +1,6 @@
 //! A row in the table of checks. Each theme has its part of the table, `CHECKS`, beside its `mod` lines.
 //!
-//! The type of a check's function says what it sees, and `run/search.rs` calls it accordingly.
+//! The type of a check's function says what it sees, and `run/dispatch.rs` calls it accordingly.
 
 use crate::base::changes::view::OneChange;
 use crate::base::changes::whole::WholeChange;

@@ -2,33 +2,12 @@
 //!
 //! Start with `examine`, which runs all steps. `assess` lists the passes that add, drop or change findings.
 
-mod assess;
-mod assumed_images;
-mod blame;
-pub(crate) mod changes;
-mod choose;
-pub(crate) mod consequences;
-mod deletions;
-mod directives;
-mod dotenv_examples;
-pub(crate) mod examine;
-mod files_in_doubt;
-pub(crate) mod filled_in;
-pub(crate) mod founding;
-mod guessed_joins;
-mod ignored;
-pub mod log;
-pub(crate) mod passed_secrets;
+pub(crate) mod checklist;
+pub(crate) mod dispatch;
+pub(crate) mod passes;
+pub(crate) mod pipeline;
 pub(crate) mod report;
-pub(crate) mod search;
-mod skipped_dotenv;
-mod stakes;
-pub(crate) mod suppression;
+mod suppress;
 pub(crate) mod table;
-mod unfilled;
-pub(crate) mod unparsed;
-pub(crate) mod variants;
 pub(crate) mod verdict;
-mod views;
-mod weigh;
-mod worsened;
+mod what_if;

@@ -1,4 +1,4 @@
-//! The mistakes that a finding follows from, and the other findings that follow from the same ones. See `run/blame/`.
+//! The mistakes that a finding follows from, and the other findings that follow from the same ones. See `run/passes/blame/`.
 
 use super::Diagnostic;
 use kraftlint_reading::hash::HashSet;

@@ -6,7 +6,7 @@ use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_model::NodeRef;
 use kraftlint_reading::source::Span;
 
-/// What the passes listed in `run/assess.rs` conclude about a finding. A rule only sets a field if it knows better than the pass.
+/// What the passes listed in `run/passes/assess.rs` conclude about a finding. A rule only sets a field if it knows better than the pass.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Assessment {
     /// Whether the finding counts for the verdicts on its nodes but is not shown, because only unlikely releases reject the
@@ -18,9 +18,9 @@ pub(crate) struct Assessment {
     pub(crate) hidden_by: Vec<Code>,
     /// Whether this finding never hides another one, whatever `hidden-by` on the rule pages says.
     pub(crate) hides_nothing: bool,
-    /// Whether the rule already points at the cause, so that `run/blame/` leaves this finding alone.
+    /// Whether the rule already points at the cause, so that `run/passes/blame/` leaves this finding alone.
     pub(crate) knows_cause: bool,
-    /// The wrong values that cause this finding, as `run/blame/` has identified them.
+    /// The wrong values that cause this finding, as `run/passes/blame/` has identified them.
     pub(crate) blame: Option<Box<Blame>>,
     /// Whether the finding depends on the number of brokers.
     pub(crate) counts_brokers: bool,
@@ -32,7 +32,7 @@ pub(crate) struct Assessment {
     pub(crate) is_among_containers: bool,
     /// Whether the problem remains if the nodes that were grouped by a guess are separate clusters.
     pub(crate) holds_without_join: bool,
-    /// Whether the change has made this problem, or the verdict on its cluster, worse. See `run/worsened.rs`.
+    /// Whether the change has made this problem, or the verdict on its cluster, worse. See `run/passes/worsened.rs`.
     pub(crate) is_worsened: bool,
 }
 
@@ -59,7 +59,7 @@ impl Finding {
         !self.assessment.hidden_by.is_empty()
     }
 
-    /// Keeps `run/blame/` from changing the label and the advice, whatever the other nodes of the cluster have.
+    /// Keeps `run/passes/blame/` from changing the label and the advice, whatever the other nodes of the cluster have.
     pub(crate) fn knows_cause(mut self) -> Finding {
         self.assessment.knows_cause = true;
         self

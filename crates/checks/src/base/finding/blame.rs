@@ -1,4 +1,4 @@
-//! The slip that a finding follows from; see `run/blame/`.
+//! The slip that a finding follows from; see `run/passes/blame/`.
 
 use crate::base::diagnostic::Label;
 use kraftlint_model::NodeRef;

@@ -2,7 +2,7 @@
 
 use kraftlint_model::network::connections::audience::Audience;
 
-/// A rule only states this. `run/stakes.rs` decides whether anything is lost.
+/// A rule only states this. `run/passes/harmless.rs` decides whether anything is lost.
 #[derive(Debug, Clone)]
 pub(crate) enum Correction {
     /// It would set these keys.

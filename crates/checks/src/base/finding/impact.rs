@@ -126,7 +126,7 @@ impl Finding {
         self
     }
 
-    /// Records what the line was meant to set. If those values are in effect anyway, `run/stakes.rs` turns a warning into a hint.
+    /// Records what the line was meant to set. If those values are in effect anyway, `run/passes/harmless.rs` turns a warning into a hint.
     pub(crate) fn meant(mut self, settings: impl IntoIterator<Item = Meant>) -> Finding {
         self.impact.correction = Some(Correction::Sets(Vec::from_iter(settings)));
         self
@@ -139,7 +139,7 @@ impl Finding {
         self
     }
 
-    /// If `is_idle`, records that nothing in this setup depends on the line, and why. `run/stakes.rs` then turns a warning into a hint.
+    /// If `is_idle`, records that nothing in this setup depends on the line, and why. `run/passes/harmless.rs` then turns a warning into a hint.
     pub(crate) fn idle_if(mut self, is_idle: bool, reason: &'static str) -> Finding {
         if is_idle {
             self.impact.correction = Some(Correction::Idle(reason));

@@ -4,7 +4,7 @@
 //! judge one pair of nodes at a time. `together` reports what all nodes have in common only once. `values`,
 //! `quorum` and `advice` have what several rules need. `node_id_changed` is a good one to read first.
 //! `repairs` tells the repair of a fault from a change that breaks a healthy node.
-//! `run/changes/` tries the steps of every help, so that no rule has to think of what they may destroy.
+//! `run/passes/changes/` tries the steps of every help, so that no rule has to think of what they may destroy.
 //! What is deleted may have no later cluster, so its rules get both revisions as a `WholeChange`.
 
 pub(super) mod advice;

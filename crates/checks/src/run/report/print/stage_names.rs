@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::diagnostic::{AddedStages, PLAIN_START, is_plain_start};
 use crate::base::platform::containers::project_with_overlays;
 use crate::base::prelude::*;
-use crate::run::variants::stages::stage_of;
+use crate::run::report::variants::stages::stage_of;
 use kraftlint_model::compose::stage::{Stage, StageKind};
 use kraftlint_model::{DeploymentRef, Variant};
 use kraftlint_reading::by_name;

@@ -1,0 +1,241 @@
+//! Calls each check with what it sees.
+
+use super::passes::changes::{safeguard, unproven};
+use super::passes::confidence::catching_up;
+use super::passes::consequences;
+use super::passes::unparsed::Comparable;
+use crate::base::changes::view::OneChange;
+use crate::base::changes::whole::WholeChange;
+use crate::base::check::{Check, Sees};
+use crate::base::context::health::Health;
+use crate::base::context::revision::Revision;
+use crate::base::context::state::OneState;
+use crate::base::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
+use crate::base::finding::{Finding, Sink};
+use crate::base::lookups::brokers::Brokers;
+use crate::base::settings::Settings;
+use crate::run::checklist::judgements::Judgements;
+use crate::run::verdict::wiring::Wiring;
+use kraftlint_model::diff::change::{Side, compare};
+use kraftlint_model::mention::marking;
+use kraftlint_model::{Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Loaded, Node};
+use kraftlint_reading::parallel;
+
+/// Runs the checks of states. An earlier revision gets none of their findings, so these are never old.
+pub(crate) fn search_states(
+    checks: &[&[Check]],
+    before: Option<&Revision>,
+    cx: &Context<'_>,
+    clusters: &Clusters,
+) -> Sink {
+    let mut found = Sink::new();
+    let is_earlier = cx.settings.run.is_compared && before.is_none();
+    if cx.model.states.is_empty() || is_earlier {
+        return found;
+    }
+
+    let now = Side { model: cx.model, clusters };
+    let changes = before.map(|before| compare(before.side(), now)).unwrap_or_default();
+    for (at, cluster) in clusters.entries().filter(|(_, cluster)| cluster.state.is_some()) {
+        let change = changes.iter().find(|change| change.after == Some(at) && change.before.is_some());
+        let Some(one) = OneState::new(cx, cluster, change) else { continue };
+        for check in checks.iter().copied().flatten() {
+            let Sees::State(look) = check.sees else { continue };
+            check.run(&mut found, |out| look(&one, out), |finding| finding.cluster = Some(at));
+        }
+    }
+    found
+}
+
+/// Runs the checks of changes. `health` is that of the later revision.
+pub(crate) fn search_changes(
+    checks: &[&[Check]],
+    before: &Revision,
+    loaded: &Loaded,
+    health: &Health,
+    settings: &Settings,
+) -> Sink {
+    let cx = Context::new(loaded, settings);
+    let now = Side { model: &loaded.model, clusters: &loaded.clusters };
+    let changes = Comparable::new(before, now, &loaded.sources, &health.unparsed).clusters;
+    let mut found = in_parts(&changes, |part| {
+        let mut found = Sink::new();
+        for change in part {
+            let Some(one) = OneChange::new(&cx, before, health, &loaded.clusters, change) else { continue };
+            found.extend(in_change(checks, &one, change.after));
+        }
+        found
+    });
+
+    let whole = WholeChange::new(&cx, before, &changes, health);
+    for check in checks.iter().copied().flatten() {
+        let Sees::Revisions(look) = check.sees else { continue };
+        check.run(&mut found, |out| look(&whole, out), |_| {});
+    }
+    found
+}
+
+fn in_change(checks: &[&[Check]], one: &OneChange<'_>, cluster: Option<ClusterRef>) -> Sink {
+    let mut found = Sink::new();
+    for check in checks.iter().copied().flatten() {
+        let Sees::Change(look) = check.sees else { continue };
+        check.run(&mut found, |out| look(one, out), |finding| finding.cluster = cluster);
+    }
+    unproven::weigh(one, &mut found);
+    catching_up::weigh(one, &mut found);
+    safeguard::try_steps(one, &mut found);
+    found
+}
+
+/// Runs the checks that only see one node.
+pub(super) fn search_node(checks: &[&[Check]], cx: &Context<'_>, node: &Node) -> Sink {
+    let _marking = marking();
+    let (one, mut found) = (OneNode::new(cx, node), Sink::new());
+    for check in checks.iter().copied().flatten() {
+        let Sees::Node(look) = check.sees else { continue };
+        check.run(&mut found, |out| look(&one, out), |finding| cx.blame(node, finding));
+    }
+    found
+}
+
+/// What the checks of one revision give.
+pub(crate) struct Searched {
+    pub(crate) found: Sink,
+    /// One for each cluster.
+    pub(crate) judgements: Vec<Judgements>,
+    /// Also one for each cluster.
+    pub(crate) wirings: Vec<Wiring>,
+}
+
+/// Runs all other checks. A finding can hide another one or stop a node, so they run whatever rules are selected.
+pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) -> Searched {
+    let _marking = marking();
+    let cx = Context::new(loaded, settings);
+    let (mut found, mut of_operators, mut fallbacks) = (Sink::new(), Sink::new(), Sink::new());
+    for check in checks.iter().copied().flatten() {
+        match check.sees {
+            Sees::Operator(look) => {
+                check.run(&mut of_operators, |out| look(&WholeRun::new(&cx, loaded), out), |_| {})
+            }
+            Sees::Fallback(look) => {
+                check.run(&mut fallbacks, |out| look(&WholeRun::new(&cx, loaded), out), |_| {})
+            }
+            Sees::Run(look) => check.run(&mut found, |out| look(&WholeRun::new(&cx, loaded), out), |_| {}),
+            Sees::File(look) => {
+                for file in loaded.model.documents.iter().map(|document| OneFile::new(&cx, document)) {
+                    check.run(&mut found, |out| look(&file, out), |finding| file.about_it(finding));
+                }
+            }
+            Sees::Deployment(_)
+            | Sees::Cluster(_)
+            | Sees::Founding(_)
+            | Sees::Brokers(_)
+            | Sees::Clients(_)
+            | Sees::Node(_)
+            | Sees::Change(_)
+            | Sees::Revisions(_)
+            | Sees::State(_)
+            | Sees::Findings(_) => {}
+        }
+    }
+    let deployments: Vec<_> = loaded.model.deployments.entries().collect();
+    found.extend(in_parts(&deployments, |part| {
+        part.chunks(BATCH).flat_map(|batch| in_deployments(checks, &cx, batch)).collect()
+    }));
+    let clusters: Vec<_> = loaded.clusters.entries().collect();
+    let results = in_parts(&clusters, |part| {
+        part.chunks(BATCH).flat_map(|batch| in_clusters(checks, &cx, batch)).collect()
+    });
+    let (mut judgements, mut wirings) = (Vec::new(), Vec::new());
+    for (own, judged, wiring) in results {
+        found.extend(own);
+        judgements.push(judged);
+        wirings.push(wiring);
+    }
+
+    consequences::fall_back(fallbacks, &mut found, &loaded.sources);
+    consequences::prefer(of_operators, &mut found, &loaded.sources);
+    Searched { found, judgements, wirings }
+}
+
+/// Lets rules look at their findings beside those of the others.
+pub(crate) fn review(checks: &[&[Check]], cx: &Context<'_>, found: &mut [Finding]) {
+    for check in checks.iter().copied().flatten() {
+        if let Sees::Findings(look) = check.sees {
+            look(cx, found);
+        }
+    }
+}
+
+/// Spreads checks over threads, each of which marks its mentions.
+fn in_parts<T: Sync, R: Send>(items: &[T], check: impl Fn(&[T]) -> Vec<R> + Sync) -> Vec<R> {
+    parallel::in_parts(items, |part| {
+        let _marking = marking();
+        check(part)
+    })
+}
+
+/// How many projects or clusters a check sees before the next one runs. Both their data and its code then stay in the processor's cache.
+const BATCH: usize = 8;
+
+fn in_deployments(
+    checks: &[&[Check]],
+    cx: &Context<'_>,
+    deployments: &[(DeploymentRef, &Deployment)],
+) -> Sink {
+    let mut found = Sink::new();
+    for check in checks.iter().copied().flatten() {
+        let Sees::Deployment(look) = check.sees else { continue };
+        for (at, deployment) in deployments {
+            check.run(&mut found, |out| look(&OneDeployment::new(cx, *at, deployment), out), |_| {});
+        }
+    }
+    found
+}
+
+fn in_clusters(
+    checks: &[&[Check]],
+    cx: &Context<'_>,
+    clusters: &[(ClusterRef, &Cluster)],
+) -> Vec<(Sink, Judgements, Wiring)> {
+    let mut all: Vec<_> = clusters
+        .iter()
+        .map(|(at, cluster)| (OneCluster::new(cx, *at, cluster), Sink::new(), Judgements::default()))
+        .collect();
+    for check in checks.iter().copied().flatten() {
+        for (one, found, judgements) in &mut all {
+            match check.sees {
+                Sees::Cluster(_) if one.cluster.nodes.is_empty() => {}
+                Sees::Cluster(look) | Sees::Clients(look) => {
+                    check.run(found, |out| look(one, out), |finding| finding.cluster = Some(one.at));
+                }
+                Sees::Founding(founding) => {
+                    let look = |out: &mut Sink| judgements.add(founding, one, out);
+                    check.run(found, look, |finding| finding.cluster = Some(one.at));
+                }
+                Sees::Brokers(look) => {
+                    let Some(brokers) = Brokers::of(one) else { continue };
+                    let whose = |finding: &mut Finding| {
+                        (finding.cluster, finding.assessment.counts_brokers) = (Some(one.at), true)
+                    };
+                    check.run(found, |out| look(one, &brokers, out), whose);
+                }
+                Sees::Node(look) => {
+                    for node in one.each() {
+                        check.run(found, |out| look(&node, out), |finding| cx.blame(node.node, finding));
+                    }
+                }
+                Sees::Run(_)
+                | Sees::Operator(_)
+                | Sees::Fallback(_)
+                | Sees::File(_)
+                | Sees::Deployment(_)
+                | Sees::Change(_)
+                | Sees::Revisions(_)
+                | Sees::State(_)
+                | Sees::Findings(_) => {}
+            }
+        }
+    }
+    all.into_iter().map(|(one, found, judgements)| (found, judgements, Wiring::of(&one.links))).collect()
+}
